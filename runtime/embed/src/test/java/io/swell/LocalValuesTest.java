@@ -54,7 +54,7 @@ class LocalValuesTest {
 
         int count(Iterable<String> lines);
 
-        int append(List<String> names, List<double[]> table);
+        Stream<Integer> append(List<String> names, List<double[]> table);
     }
 
     private static final class LocalStudio implements Studio {
@@ -71,9 +71,9 @@ class LocalValuesTest {
         }
 
         @Override
-        public int append(List<String> names, List<double[]> table) {
+        public Stream<Integer> append(List<String> names, List<double[]> table) {
             names.add("last");
-            return table.size();
+            return Stream.of(table.size());
         }
     }
 
@@ -122,10 +122,10 @@ class LocalValuesTest {
     }
 
     @Test
-    void aChangedArgumentIsFoundBesideOneThatNoHeapCouldCopy() {
+    void aStreamsChangedArgumentIsFoundBesideOneThatNoHeapCouldCopy() {
         List<double[]> table = new ArrayList<>(Collections.nCopies(100_000, new double[100_000]));
 
-        assertThat(studio.append(new ArrayList<>(), table)).isEqualTo(100_000);
+        assertThat(studio.append(new ArrayList<>(), table)).containsExactly(100_000);
 
         awaitReason("studio", "Studio.append: names changes during the call");
     }

@@ -6,6 +6,7 @@ import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.TypedValue;
 import io.swell.shared.protocol.payload.UnreadableRequest;
 import io.swell.shared.protocol.runs.MessageRun;
+import io.swell.shared.protocol.service.ServiceCall;
 import io.swell.shared.protocol.service.StreamCall;
 import io.swell.shared.text.Failures;
 import java.util.HashMap;
@@ -138,17 +139,27 @@ final class LocalChecks {
             return;
         }
         long sinceNanos = System.nanoTime();
-        check.arguments.stream()
-                .filter(CheckedValue::hasChanged)
-                .findFirst()
-                .ifPresent(argument -> report(
-                        check.schedule,
-                        argument.name() + " changes during the call, which a caller on another node would not see;"
-                                + " return the changed value"));
+        for (CheckedValue argument : check.arguments) {
+            if (argument.hasChanged()) {
+                reportChange(argument, execute, response, check.schedule);
+            }
+        }
         if (response != null) {
             inspect(response, "the response", check.schedule);
         }
         check.schedule.spent(sinceNanos);
+    }
+
+    /** A method's answer takes its changes back, if they can be sent. The start of a stream does not, nor does a handler's response. */
+    private void reportChange(CheckedValue argument, Execute execute, @Nullable Object response, Schedule schedule) {
+        if (execute.request().local() instanceof ServiceCall && !(response instanceof StreamCall.Opened)) {
+            argument.again().problem().ifPresent(why -> report(schedule, "the changed " + why));
+        } else {
+            report(
+                    schedule,
+                    argument.name() + " changes during the call, which a caller on another node would not see;"
+                            + " return the changed value");
+        }
     }
 
     /** Checks the elements of this call's stream, on any thread, before its reader gets them. */

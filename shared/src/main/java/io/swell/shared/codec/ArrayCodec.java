@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Serializes arrays of objects. */
-record ArrayCodec(Class<?> type, TypeCodec elements) implements Codec {
+record ArrayCodec(Class<?> type, TypeCodec elements) implements Codec, Contents {
 
     @Override
     public void write(Object value, ValueWriter out) throws IOException {
@@ -41,6 +41,23 @@ record ArrayCodec(Class<?> type, TypeCodec elements) implements Codec {
     @Override
     public List<Part> parts() {
         return List.of(new Part("[]", elements));
+    }
+
+    @Override
+    public TypeCodec codecOfEntry(int index) {
+        return elements;
+    }
+
+    @Override
+    public @Nullable Object[] of(Object value) {
+        Object[] all = (Object[]) value;
+        return Arrays.copyOf(all, all.length, Object[].class);
+    }
+
+    @Override
+    public Object with(Object copy, @Nullable Object[] content) {
+        InPlace.overwrite(copy, content);
+        return copy;
     }
 
     static void writeAll(Iterable<?> all, TypeCodec codec, ValueWriter out) {

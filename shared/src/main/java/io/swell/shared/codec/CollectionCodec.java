@@ -7,12 +7,14 @@ import io.swell.shared.codec.wire.Token;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Serializes the JDK's collections and maps, as an array of their {@link CollectionSetting}, if the class has one, and the elements or
  * each key and value.
  */
-final class CollectionCodec implements Codec {
+final class CollectionCodec implements Codec, Contents {
 
     /** What was read. The elements of a collection are its keys. */
     record Entries(List<@Nullable Object> keys, List<@Nullable Object> values, boolean areIncomplete) {}
@@ -164,15 +166,49 @@ final class CollectionCodec implements Codec {
             in.allocate(capacity);
         }
         Entries entries = readEntries(in);
-        CollectionKind inOrder = kind.inOrder();
         if (entries.areIncomplete) {
-            CollectionKind later = inOrder == null ? kind : inOrder;
+            CollectionKind later = Objects.requireNonNullElse(kind.inOrder(), kind);
             Object empty = later.empty().apply(given, List.of());
             in.fillLater(filling(empty, entries));
             return later.finish().apply(empty);
         }
+        return createInOrder(given, entries);
+    }
+
+    private Object createInOrder(@Nullable Object given, Entries entries) {
+        CollectionKind inOrder = kind.inOrder();
         Object result = create(kind, given, entries);
         return inOrder == null || hasOrder(result, entries) ? result : create(inOrder, given, entries);
+    }
+
+    @Override
+    public TypeCodec codecOfEntry(int index) {
+        return isMap && index % 2 == 1 ? values : keys;
+    }
+
+    @Override
+    public @Nullable Object[] of(Object value) {
+        if (value instanceof Collection<?> collection) {
+            return collection.toArray();
+        }
+        List<@Nullable Object> all = new ArrayList<>();
+        if (value instanceof Map<?, ?> map) {
+            map.forEach((key, mapped) -> Collections.addAll(all, key, mapped));
+        }
+        return all.toArray(); // a mere Iterable may not give its elements twice
+    }
+
+    @Override
+    public Object with(Object copy, @Nullable Object[] content) {
+        return createInOrder(kind.setting() == CollectionSetting.NONE ? null : settingOf(copy), entriesOf(content));
+    }
+
+    Entries entriesOf(@Nullable Object[] content) {
+        Entries entries = new Entries(new ArrayList<>(), new ArrayList<>(), false);
+        for (int i = 0; i < content.length; i++) {
+            (isMap && i % 2 == 1 ? entries.values : entries.keys).add(content[i]);
+        }
+        return entries;
     }
 
     private @Nullable Object readSetting(ValueReader in) throws IOException {

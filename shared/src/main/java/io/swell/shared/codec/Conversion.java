@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -53,44 +54,61 @@ public record Conversion(
         TypeCodec ofForm =
                 codecs.of(passesArguments ? types.constructParametricType(form, arguments) : types.constructType(form));
         boolean isTransparent = type == int[].class || TRANSPARENT.stream().anyMatch(it -> it.isAssignableFrom(form));
-        return new Codec() {
-            @Override
-            public Shape shape() {
-                return isTransparent ? Shape.TRANSPARENT : Shape.OPAQUE;
-            }
+        boolean isWatched = !codecs.isConvertedByApplication(type)
+                && (form.getTypeParameters().length > 0 || InPlace.canOverwrite(type));
+        return new Converting(this, ofForm, isTransparent ? Shape.TRANSPARENT : Shape.OPAQUE, isWatched);
+    }
 
-            @Override
-            public void write(Object value, ValueWriter out) {
-                out.enter(value, ValueWriter.Created.FROM_PARTS);
-                ofForm.write(apply(toForm, value), out);
-                out.leave();
-            }
+    /** @param isWatched whether a {@link ValueSnapshot} looks into it: it holds other values, or can be changed */
+    record Converting(Conversion conversion, TypeCodec ofForm, Shape shape, boolean isWatched)
+            implements Codec, Contents {
 
-            @Override
-            public void inspect(Object value, ValueWriter out) throws IOException {
-                if (Inspection.mayConvert(value)) {
-                    write(value, out);
-                } else {
-                    out.passOver(value);
-                }
-            }
+        @Override
+        public void write(Object value, ValueWriter out) {
+            out.enter(value, ValueWriter.Created.FROM_PARTS);
+            ofForm.write(conversion.apply(conversion.toForm, value), out);
+            out.leave();
+        }
 
-            @Override
-            public Object read(ValueReader in) throws IOException {
-                int mark = in.fillings();
-                Object arrived = ofForm.read(in);
-                if (arrived == null) {
-                    throw in.mismatch(type);
-                }
-                in.fillFrom(mark);
-                return apply(fromForm, arrived);
+        @Override
+        public void inspect(Object value, ValueWriter out) throws IOException {
+            if (Inspection.mayConvert(value)) {
+                write(value, out);
+            } else {
+                out.passOver(value);
             }
+        }
 
-            @Override
-            public List<Part> parts() {
-                return List.of(new Part("", ofForm));
+        @Override
+        public Object read(ValueReader in) throws IOException {
+            int mark = in.fillings();
+            Object arrived = ofForm.read(in);
+            if (arrived == null) {
+                throw in.mismatch(conversion.type);
             }
-        };
+            in.fillFrom(mark);
+            return conversion.apply(conversion.fromForm, arrived);
+        }
+
+        @Override
+        public List<Part> parts() {
+            return List.of(new Part("", ofForm));
+        }
+
+        @Override
+        public TypeCodec codecOfEntry(int index) {
+            return ofForm;
+        }
+
+        @Override
+        public Object[] of(Object value) {
+            return new Object[] {conversion.apply(conversion.toForm, value)};
+        }
+
+        @Override
+        public Object with(Object copy, @Nullable Object[] content) {
+            return conversion.apply(conversion.fromForm, Objects.requireNonNull(content[0]));
+        }
     }
 
     private Object apply(Function<Object, Object> function, Object value) {

@@ -38,8 +38,8 @@ record HibernateProxies(TypeCodec declared) implements Codec {
                 .findAny();
     }
 
-    @Override
-    public void write(Object proxy, ValueWriter out) {
+    /** Refuses one that is not loaded. */
+    static Object entityOf(Object proxy) {
         try {
             Method initializerOf =
                     proxyInterface(proxy.getClass()).orElseThrow().getMethod("getHibernateLazyInitializer");
@@ -50,10 +50,15 @@ record HibernateProxies(TypeCodec declared) implements Codec {
                         + lazy.getMethod("getEntityName").invoke(initializer)
                         + " that is not loaded; fetch it within the transaction, or send a record with its id");
             }
-            declared.write(lazy.getMethod("getImplementation").invoke(initializer), out);
+            return lazy.getMethod("getImplementation").invoke(initializer);
         } catch (ReflectiveOperationException e) {
             throw ValueRefusal.because(e, "written");
         }
+    }
+
+    @Override
+    public void write(Object proxy, ValueWriter out) {
+        declared.write(entityOf(proxy), out);
     }
 
     @Override

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * sender's values afterwards.
  */
 @SuppressWarnings("ReferenceEquality") // identity is meant
-final class ObjectCodec implements Codec {
+final class ObjectCodec implements Codec, Contents {
 
     private final Class<?> type;
     private final SentFields fields;
@@ -311,5 +311,31 @@ final class ObjectCodec implements Codec {
         if (!CollectionCodec.holds(object, entries)) {
             throw ValueRefusal.of(type, "its elements change when they are added again; " + Cures.CONVERT);
         }
+    }
+
+    @Override
+    public List<SentField> fields() {
+        return fields.all();
+    }
+
+    @Override
+    public @Nullable TypeCodec codecOfEntry(int index) {
+        return elements == null ? null : elements.codecOfEntry(index);
+    }
+
+    @Override
+    public @Nullable Object[] of(Object value) {
+        return elements == null ? fields.contentOf(value) : fields.contentOf(value, elements.of(value));
+    }
+
+    @Override
+    public Object with(Object copy, @Nullable Object[] content) {
+        int count = fields.all().size();
+        if (elements != null) {
+            CollectionCodec.filling(copy, elements.entriesOf(Arrays.copyOfRange(content, count, content.length)))
+                    .fill();
+        }
+        setFields(copy, Arrays.copyOf(content, count));
+        return copy;
     }
 }

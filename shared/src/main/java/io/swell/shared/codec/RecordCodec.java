@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Serializes records. Only their constructor can set their fields, so the reader verifies that it has not changed a value. */
 @SuppressWarnings("ReferenceEquality") // identity is meant
-final class RecordCodec implements Codec {
+final class RecordCodec implements Codec, Contents {
 
     private final Class<?> type;
     private final SentFields fields;
@@ -89,6 +89,26 @@ final class RecordCodec implements Codec {
             return hooks.resolve(created);
         } catch (ReflectiveOperationException e) {
             throw fields.notCreated(e, completed);
+        }
+    }
+
+    @Override
+    public List<SentField> fields() {
+        return fields.all();
+    }
+
+    @Override
+    public @Nullable Object[] of(Object value) {
+        return fields.contentOf(value);
+    }
+
+    @Override
+    public Object with(Object copy, @Nullable Object[] content) {
+        try {
+            return canonical.newInstance(
+                    Arrays.stream(places).mapToObj(place -> content[place]).toArray());
+        } catch (ReflectiveOperationException e) {
+            throw fields.notCreated(e, content);
         }
     }
 

@@ -214,6 +214,12 @@ final class SentField {
         return known;
     }
 
+    /** Whether a {@link ValueSnapshot} sees its changes. */
+    boolean isWatched() {
+        Way chosen = way();
+        return !isCache && (chosen == Way.BY_TYPE || chosen == Way.IF_POSSIBLE);
+    }
+
     /** Returns false if it has left out a value that the receiver may miss. */
     boolean write(Object of, ValueWriter out) {
         try {

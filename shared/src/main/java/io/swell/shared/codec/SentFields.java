@@ -207,4 +207,15 @@ final class SentFields {
     Object argument(@Nullable Object[] values, int place) {
         return values[place] == ABSENT ? fields.get(place).absent() : values[place];
     }
+
+    /** The values of all fields, and then these entries. */
+    @Nullable
+    Object[] contentOf(Object owner, @Nullable Object... entries) {
+        @Nullable Object[] content = new Object[fields.size() + entries.length];
+        for (int place = 0; place < fields.size(); place++) {
+            content[place] = fields.get(place).get(owner);
+        }
+        System.arraycopy(entries, 0, content, fields.size(), entries.length);
+        return content;
+    }
 }

@@ -145,6 +145,39 @@ public final class TypeCodec {
         return Inspection.of(value, this, codecs);
     }
 
+    /** Notes what a value holds now, to tell its changes later. */
+    public ValueSnapshot snapshot(@Nullable Object value) {
+        return new ValueSnapshot(value, this);
+    }
+
+    /** The value, or the entity in place of Hibernate's proxy. Null if Hibernate has not loaded it. */
+    @Nullable
+    Object loaded(Object value) {
+        try {
+            Codec codec = variantOf(value.getClass()).codec;
+            if (codec instanceof CollectionCodec) {
+                HibernateProxies.requireLoaded(value);
+            }
+            return codec instanceof HibernateProxies ? HibernateProxies.entityOf(value) : value;
+        } catch (ValueRefusal isNotLoaded) {
+            return null;
+        }
+    }
+
+    /** Null if a {@link ValueSnapshot} does not look into the value. */
+    @Nullable
+    Contents contentsOf(Object value) {
+        Class<?> actual = value.getClass();
+        if (actual.isArray() && actual.getComponentType().isPrimitive()) {
+            return Contents.OF_PRIMITIVES;
+        }
+        return switch (variantOf(actual).codec) {
+            case Conversion.Converting converting -> converting.isWatched() ? converting : null;
+            case Contents contents -> contents;
+            default -> null;
+        };
+    }
+
     JavaType type() {
         return type;
     }

@@ -20,15 +20,20 @@ import java.nio.file.NoSuchFileException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -106,6 +111,12 @@ class SameAnswersTest {
     interface Shop {
         List<Note> save(Note note);
 
+        CompletableFuture<Void> number(long from, List<Note> notes);
+
+        void validate(List<String> errors) throws Declined;
+
+        void index(Map<String, Set<String>> index);
+
         SortedSet<String> byLength();
 
         void fail(int kind) throws Declined, Unprintable, IOException, UncheckedIOException;
@@ -122,6 +133,25 @@ class SameAnswersTest {
         public List<Note> save(Note note) {
             note.id = 7;
             return List.of(note, new Memo());
+        }
+
+        @Override
+        public CompletableFuture<Void> number(long from, List<Note> notes) {
+            return CompletableFuture.runAsync(() -> {
+                IntStream.range(0, notes.size()).forEach(i -> notes.get(i).id = from + i);
+                Collections.reverse(notes);
+            });
+        }
+
+        @Override
+        public void validate(List<String> errors) throws Declined {
+            errors.add("no address");
+            throw new Declined("invalid");
+        }
+
+        @Override
+        public void index(Map<String, Set<String>> index) {
+            index.put("byLength", byLength());
         }
 
         @Override
@@ -259,7 +289,7 @@ class SameAnswersTest {
 
         List<Note> saved = shop.save(note);
 
-        assertThat(note.id).isZero();
+        assertThat(note.id).isEqualTo(7);
         assertThat(saved.get(0).id).isEqualTo(7);
         assertThat(saved.get(1)).isInstanceOf(Memo.class);
         assertThat(shop.rows()).hasToString("[{NAME=tea, ID=1}]");
@@ -307,6 +337,25 @@ class SameAnswersTest {
 
     @ParameterizedTest
     @EnumSource
+    void aCallerSeesWhatTheMethodHasChangedInItsArguments(Nodes nodes) {
+        Shop shop = caller(nodes).client("shop", Shop.class);
+        Note first = new Note();
+        Note second = new Note();
+        List<Note> notes = new ArrayList<>(List.of(first, second));
+        List<String> errors = new ArrayList<>();
+
+        assertThat(shop.number(3, notes)).succeedsWithin(LONG);
+        assertThatThrownBy(() -> shop.validate(errors)).isInstanceOf(Declined.class);
+
+        assertThat(notes).containsExactly(second, first);
+        assertThat(List.of(first.id, second.id)).containsExactly(3L, 4L);
+        assertThat(errors).containsExactly("no address");
+        assertThatThrownBy(() -> shop.index(new HashMap<>()))
+                .hasMessageContaining("the changed Shop.index: index[0] is sorted by a lambda");
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void kotlinValuesArriveWholeOrAreRefused(Nodes nodes) throws Exception {
         sample("KotlinShop").assertAnswers(caller(nodes));
     }
@@ -318,18 +367,14 @@ class SameAnswersTest {
     }
 
     @Test
-    void withoutCopiesTheCallWorksAndTheStatusNamesTheChangedArgument() {
+    void withoutCopiesTheCallWorksAndTheStatusNamesAChangeThatCouldNotBeSent() {
         try (SwellTestKit kit = asInProduction()) {
-            Shop shop = kit.client("shop", Shop.class);
-            Note harmless = new Note();
-            harmless.id = 7;
-            shop.save(harmless);
-            Note note = new Note();
+            Map<String, Set<String>> index = new HashMap<>();
 
-            shop.save(note);
+            kit.client("shop", Shop.class).index(index);
 
-            assertThat(note.id).isEqualTo(7);
-            awaitFinding(kit, "Shop.save: note changes during the call");
+            assertThat(index).containsKey("byLength");
+            awaitFinding(kit, "the changed Shop.index: index[0] is sorted by a lambda");
         }
     }
 

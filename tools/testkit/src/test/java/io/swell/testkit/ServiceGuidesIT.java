@@ -217,22 +217,31 @@ class ServiceGuidesIT {
     }
 
     @Test
-    void localCalls() throws IOException {
+    void changedArguments() throws IOException {
         Config config = configOf("values", "notes");
 
-        try (Swell swell = Swell.node(config)
-                .service("notes", Notes.class, replica -> note -> note.id = 7)
-                .start()) {
+        try (SwellTestKit kit = SwellTestKit.start(
+                config, node -> node.service("notes", Notes.class, replica -> note -> note.id = 7))) {
             Note note = new Note();
-            swell.client("notes", Notes.class).save(note);
+            kit.client("notes", Notes.class).save(note);
             System.out.println(note.id);
 
             assertOutputIsOn("values");
+        }
+    }
+
+    @Test
+    void aCallThatWorksOnlyLocally() throws IOException {
+        try (Swell swell = Swell.node(configOf("values", "words"))
+                .service("words", Words.class, replica -> new SimpleWords())
+                .start()) {
+            assertThat(swell.client("words", Words.class).byLength("to be")).hasSize(1);
+
             String logged = blocks("values", "").stream()
                     .filter(block -> block.startsWith("A call works only"))
                     .findFirst()
                     .orElseThrow();
-            String finding = logged.substring(logged.indexOf(':'), logged.indexOf(". deployment="));
+            String finding = logged.substring(logged.indexOf(':'), logged.indexOf("; use "));
             await().atMost(Duration.ofMinutes(3))
                     .untilAsserted(() -> assertThat(swell.status(Duration.ofMinutes(1))
                                     .toCompletableFuture()
@@ -240,7 +249,7 @@ class ServiceGuidesIT {
                                     .deployments()
                                     .get(0)
                                     .reason())
-                            .endsWith(finding));
+                            .contains(finding));
         }
     }
 

@@ -32,7 +32,7 @@ final class SignatureEntities {
     private SignatureEntities() {}
 
     /**
-     * The methods whose caller would miss what JPA writes into an argument, such as its id, each as a sentence with the cure.
+     * The methods that let JPA write into an argument, which could fail a call after its commit, each as a sentence with the cure.
      *
      * @param type the bean's class
      * @param injected the types of what it injects
@@ -43,8 +43,8 @@ final class SignatureEntities {
                 .filter(method -> hasStore || isTransactional(method, type))
                 .filter(method -> !ofResult(service, method).containsAll(ofArguments(service, method)))
                 .map(method -> nameOf(service, method)
-                        + ": takes a JPA entity that it may save, but a caller on another node would not see its id or"
-                        + " other changes; take a record, or return the entity")
+                        + ": takes a JPA entity that it may save, but what JPA writes into it, such as a lazy relation,"
+                        + " may not reach a caller on another node; take a record, or return the entity")
                 .toList();
     }
 

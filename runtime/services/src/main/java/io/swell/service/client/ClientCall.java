@@ -15,6 +15,7 @@ import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.text.Failures;
 import java.io.NotSerializableException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -132,15 +133,25 @@ record ClientCall(
                     : failure;
         }
         if (response instanceof ServiceCall.Threw threw) {
+            restore(threw.changes());
             throw method.exceptions().putTogether(threw).orElseGet(() -> inPlaceOf(threw.thrown()));
         } else if (!(response instanceof ServiceCall.Returned returned)) {
             throw unreadable("it is not the answer of a service");
         } else {
+            restore(returned.changes());
             try {
                 return method.result(returned);
             } catch (NotSerializableException e) {
                 throw unreadable(Failures.message(e));
             }
+        }
+    }
+
+    private void restore(List<TypedValue> changes) {
+        try {
+            method.restore(request, changes);
+        } catch (NotSerializableException e) {
+            throw unreadable(Failures.message(e));
         }
     }
 

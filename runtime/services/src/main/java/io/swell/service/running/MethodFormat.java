@@ -3,6 +3,7 @@ package io.swell.service.running;
 import io.swell.service.ExceptionPolicy;
 import io.swell.service.Key;
 import io.swell.service.ServiceMethod;
+import io.swell.shared.codec.ValueChanges;
 import io.swell.shared.protocol.payload.DeclaredType;
 import io.swell.shared.protocol.payload.GenericTypes;
 import io.swell.shared.protocol.payload.Payload;
@@ -30,6 +31,7 @@ public final class MethodFormat {
     private final ServiceMethod method;
     private final List<DeclaredType> parameters;
     private final DeclaredType result;
+    private final DeclaredType ofChanges;
     private final ExceptionFormat exceptions;
 
     MethodFormat(
@@ -41,6 +43,7 @@ public final class MethodFormat {
                 .map(it -> format.declared(it.type(), nameOf(method, it)))
                 .toList();
         this.result = format.declared(method.resultType(), nameOfResult(method));
+        this.ofChanges = format.declared(ValueChanges.class, method + ": the changed arguments");
         this.exceptions = new ExceptionFormat(method, loaders, format);
         method.method().trySetAccessible(); // the interface need not be public
     }
@@ -118,8 +121,26 @@ public final class MethodFormat {
         return arguments;
     }
 
-    ServiceCall.Returned returned(@Nullable Object value) {
-        return new ServiceCall.Returned(result.of(value));
+    ArgumentCopies copiesIn(ServiceCall call, @Nullable Object[] arguments) {
+        return ArgumentCopies.of(call, arguments, parameters);
+    }
+
+    ServiceCall.Returned returned(@Nullable Object value, ArgumentCopies copies) throws NotSerializableException {
+        return new ServiceCall.Returned(result.of(value), copies.changes(ofChanges));
+    }
+
+    ServiceCall.Threw threw(Throwable thrown, ArgumentCopies copies) throws NotSerializableException {
+        ServiceCall.Threw threw = threw(thrown);
+        return new ServiceCall.Threw(threw.thrown(), threw.message(), threw.fields(), copies.changes(ofChanges));
+    }
+
+    /** Changes the caller's arguments as the method has changed their copies. */
+    public void restore(ServiceCall call, List<TypedValue> changes) throws NotSerializableException {
+        for (int i = 0; i < changes.size(); i++) {
+            if (changes.get(i).as(ofChanges) instanceof ValueChanges ofArgument) {
+                parameters.get(i).restore(call.arguments().get(i).local(), ofArgument);
+            }
+        }
     }
 
     OutgoingStream stream(Flow.Publisher<?> publisher) {

@@ -47,10 +47,10 @@ final class ServiceHandler implements MethodHandler {
         Thrown failed(Throwable failure);
     }
 
-    private record ToClient(MethodFormat method) implements Responses {
+    private record ToClient(MethodFormat method, ArgumentCopies copies) implements Responses {
         @Override
-        public Object returned(@Nullable Object value) {
-            return method.returned(value);
+        public Object returned(@Nullable Object value) throws NotSerializableException {
+            return method.returned(value, copies);
         }
 
         @Override
@@ -59,8 +59,8 @@ final class ServiceHandler implements MethodHandler {
         }
 
         @Override
-        public Object threw(Throwable thrown, ExceptionRules.Answered answer) {
-            return method.threw(thrown);
+        public Object threw(Throwable thrown, ExceptionRules.Answered answer) throws NotSerializableException {
+            return method.threw(thrown, copies);
         }
 
         @Override
@@ -124,7 +124,8 @@ final class ServiceHandler implements MethodHandler {
                     .formatted(call.method(), expected, call.arguments().size()));
         }
         try {
-            return run(method, method.arguments(call), new ToClient(method), context);
+            @Nullable Object[] arguments = method.arguments(call);
+            return run(method, arguments, new ToClient(method, method.copiesIn(call, arguments)), context);
         } catch (NotSerializableException e) {
             throw new UnreadableRequest(e);
         }

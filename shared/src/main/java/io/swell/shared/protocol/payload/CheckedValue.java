@@ -49,6 +49,11 @@ public final class CheckedValue {
         return value != null && type.isBound(value) ? Optional.empty() : before.problem(name());
     }
 
+    /** The value as it is now. */
+    public CheckedValue again() {
+        return new CheckedValue(value, type);
+    }
+
     /** Whether it is no longer as it was inspected. */
     public boolean hasChanged() {
         return type.inspect(value).differsFrom(before);

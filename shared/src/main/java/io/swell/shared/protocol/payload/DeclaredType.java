@@ -3,6 +3,8 @@ package io.swell.shared.protocol.payload;
 import com.fasterxml.jackson.databind.JavaType;
 import io.swell.shared.codec.Inspection;
 import io.swell.shared.codec.TypeCodec;
+import io.swell.shared.codec.ValueChanges;
+import io.swell.shared.codec.ValueSnapshot;
 import io.swell.shared.protocol.payload.Payload.Encoded;
 import io.swell.shared.protocol.payload.PayloadFormat.Receiver;
 import java.io.NotSerializableException;
@@ -62,6 +64,25 @@ public final class DeclaredType {
 
     Inspection inspect(@Nullable Object value) {
         return codec.inspect(value);
+    }
+
+    /** For a copy that a method is about to get. Null if no change of it could be seen. */
+    public @Nullable ValueSnapshot snapshot(@Nullable Object copy) {
+        ValueSnapshot snapshot = copy == null || isBound(copy) ? null : codec.snapshot(copy);
+        return snapshot == null || snapshot.isEmpty() ? null : snapshot;
+    }
+
+    /** Null if the method has left its copy as it was. */
+    public @Nullable ValueChanges changesSince(ValueSnapshot snapshot) throws NotSerializableException {
+        return format.attempt("write", "the changed " + name, snapshot::changes).orElse(null);
+    }
+
+    /** Gives the caller's own value the changes of its copy. */
+    public void restore(@Nullable Object original, ValueChanges changes) throws NotSerializableException {
+        format.attempt("change", name, () -> {
+            changes.applyTo(original, codec);
+            return changes;
+        });
     }
 
     boolean isBound(Object value) {

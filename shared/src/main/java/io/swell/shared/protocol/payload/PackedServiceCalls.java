@@ -30,6 +30,7 @@ final class PackedServiceCalls {
         } else if (message instanceof Returned returned) {
             PackedOutput out = outputFor(returned);
             out.encoded(returned.result().toWire());
+            out.list(returned.changes(), changes -> out.encoded(changes.toWire()));
             return new Encoded(IDENTIFIER, RESULT, out.toBytes());
         }
         return null;
@@ -47,7 +48,7 @@ final class PackedServiceCalls {
         PackedInput in = new PackedInput(ByteBuffer.wrap(encoded.bytes()));
         return switch (encoded.manifest()) {
             case CALL -> new ServiceCall(in.text(), in.list(() -> new TypedValue(in.encoded())));
-            case RESULT -> new Returned(new TypedValue(in.encoded()));
+            case RESULT -> new Returned(new TypedValue(in.encoded()), in.list(() -> new TypedValue(in.encoded())));
             default -> throw new IllegalArgumentException("this version of Swell does not know it");
         };
     }
