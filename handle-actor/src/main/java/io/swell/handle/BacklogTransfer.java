@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  *        │ ◄───────── PiecesTaken(lastId, endedId) ─── │ for each piece, and four times a second
  * </pre>
  *
- * <p><b>Search.</b> The handle holds its backlog, and {@link BacklogTakers#find} asks one node after the other. A node that stops declines.
+ * <p><b>Search.</b> The handle holds its backlog, and {@link TakerSearch#find} asks one node after the other. A node that stops declines.
  * If none accepts, the backlog is released, and goes into the replicas' mailboxes.
  *
  * <p><b>Pieces.</b> The first piece waits a moment for the messages that are on their way to replicas, since it must not overtake one that
@@ -99,7 +99,7 @@ final class BacklogTransfer {
     /** The latest piece to which a reply may come here. */
     private long lastWithReplyId;
 
-    BacklogTransfer(ActorContext<HandleCommand> context, RouterGroup.Traits traits, HeldBacklog backlog, long now) {
+    BacklogTransfer(ActorContext<HandleCommand> context, RouterTraits traits, HeldBacklog backlog, long now) {
         this.context = context;
         this.system = context.getSystem();
         this.deployment = traits.deployment();
@@ -118,7 +118,7 @@ final class BacklogTransfer {
             return Behaviors.same();
         }));
         context.pipeToSelf(
-                BacklogTakers.find(
+                TakerSearch.find(
                         system,
                         formerTakers,
                         replyTo -> new TransferMessage.TakeOver(deployment, timeoutNanos, self, receipts, replyTo)),
@@ -173,7 +173,7 @@ final class BacklogTransfer {
             return;
         }
         Address node = to.ref().path().address();
-        if (!BacklogTakers.isUp(system, node)) {
+        if (!TakerSearch.isUp(system, node)) {
             to.link().leaves();
         }
         if (to.link().isSpent(now)) {

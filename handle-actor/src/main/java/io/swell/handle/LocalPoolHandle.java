@@ -22,7 +22,7 @@ final class LocalPoolHandle {
     sealed interface Command extends HandleActor.Own, DeadLetterSuppression {}
 
     /** Comes before the pool's first message. */
-    record Open(RoutingLimits limits, LocalPoolLink.Listener pool) implements HandleActor.Own {}
+    record Open(RoutingLimits limits, LocalPoolListener pool) implements HandleActor.Own {}
 
     record Started(ReplicaId replica, ActorRef<ReplicaCommand> ref) implements Command {}
 
@@ -37,7 +37,7 @@ final class LocalPoolHandle {
     }
 
     private final LocalPoolTable table;
-    private final LocalPoolLink.Listener pool;
+    private final LocalPoolListener pool;
     private RoutingLimits limits;
     private boolean isAtMaximum;
     private int target;

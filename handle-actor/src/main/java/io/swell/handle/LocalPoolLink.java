@@ -18,19 +18,6 @@ import java.util.function.Function;
 @InternalApi
 public final class LocalPoolLink {
 
-    /** Its methods run on the handle's thread. */
-    public interface Listener {
-
-        /** They have {@link RoutingLimits#localPools}. */
-        void limitsChanged(RoutingLimits limits);
-
-        /** With so many actors, no message would wait. */
-        void messagesWait(int actors);
-
-        /** The same for work that Swell cannot see, for which no controller would add an actor. */
-        void unseenWorkWaits(int actors);
-    }
-
     private final RouterGroup group;
     private final SpawnedRouter router;
 
@@ -45,12 +32,12 @@ public final class LocalPoolLink {
             akka.actor.ActorContext context,
             DeploymentId deployment,
             RoutingLimits limits,
-            Listener listener,
+            LocalPoolListener listener,
             LastingNode node,
             Function<DeploymentId, ActorRef<HandleCommand>> newHandle) {
         ActorRef<?> pool = Adapter.toTyped(context.self());
         this.group = new RouterGroup(
-                new RouterGroup.Traits(
+                new RouterTraits(
                         deployment,
                         Nanos.of(ChronoUnit.FOREVER.getDuration()),
                         null,

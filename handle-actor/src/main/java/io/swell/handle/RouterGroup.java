@@ -4,7 +4,6 @@ import akka.actor.DeadLetter;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
-import akka.actor.typed.receptionist.ServiceKey;
 import io.swell.handle.routing.RoutedMessage;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.TraceLimit;
@@ -23,17 +22,6 @@ import org.jspecify.annotations.Nullable;
 /** The routers that share one {@link HandleActor}, and their way to it. Thread-safe. */
 final class RouterGroup {
 
-    /**
-     * What the routers have in common.
-     *
-     * @param owner the replica that they are part of; null for none
-     */
-    record Traits(
-            DeploymentId deployment,
-            long timeoutNanos,
-            @Nullable ServiceKey<?> key,
-            @Nullable CallOrigin owner) {}
-
     /** With any other error, the actor has had the message. */
     private static final Set<String> UNDELIVERED = Set.of(
             HandlerFailed.REQUEST_UNSENDABLE,
@@ -42,13 +30,13 @@ final class RouterGroup {
             HandlerFailed.REPLICA_STOPPED,
             HandlerFailed.TRY_AGAIN);
 
-    final Traits traits;
+    final RouterTraits traits;
     final Set<akka.actor.ActorRef> routers = ConcurrentHashMap.newKeySet();
     final HandleLink link;
     private final TraceLimit warnings = new TraceLimit();
     private @Nullable MessageBatch open;
 
-    RouterGroup(Traits traits, LastingNode node, Function<DeploymentId, ActorRef<HandleCommand>> newHandle) {
+    RouterGroup(RouterTraits traits, LastingNode node, Function<DeploymentId, ActorRef<HandleCommand>> newHandle) {
         this.traits = traits;
         this.link = new HandleLink(node, node.system(), () -> {
             LateCalls.get(node.system());

@@ -21,7 +21,7 @@ public final class RouterGroups {
 
     private final LastingNode node;
     private final Function<DeploymentId, ActorRef<HandleCommand>> newHandle;
-    private final Map<RouterGroup.Traits, RouterGroup> groups = new HashMap<>();
+    private final Map<RouterTraits, RouterGroup> groups = new HashMap<>();
 
     /** The function spawns a {@link HandleActor} in the node's current system. */
     public RouterGroups(LastingNode node, Function<DeploymentId, ActorRef<HandleCommand>> newHandle) {
@@ -30,7 +30,7 @@ public final class RouterGroups {
     }
 
     synchronized RouterGroup join(ActorRef<?> router, DeploymentId deployment, RouterOptions options) {
-        RouterGroup.Traits traits = new RouterGroup.Traits(
+        RouterTraits traits = new RouterTraits(
                 deployment,
                 Nanos.of(Objects.requireNonNullElse(options.timeout, ChronoUnit.FOREVER.getDuration())),
                 options.key,

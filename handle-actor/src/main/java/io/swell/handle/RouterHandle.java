@@ -36,7 +36,7 @@ final class RouterHandle {
                     Signal {}
 
     /** The first message of the handle. Routers join and leave the set later. */
-    record Open(RouterGroup.Traits traits, Set<akka.actor.ActorRef> routers) implements HandleActor.Own {}
+    record Open(RouterTraits traits, Set<akka.actor.ActorRef> routers) implements HandleActor.Own {}
 
     /** Asks to run the action once the router's earlier messages have ended. */
     record Finish(RoutedMessage.Source router, Runnable action) implements Command {}
@@ -72,7 +72,7 @@ final class RouterHandle {
 
     private final List<HandedOver> handedOver = new ArrayList<>(0);
     private final Set<akka.actor.ActorRef> routers;
-    private final RouterGroup.Traits traits;
+    private final RouterTraits traits;
     private HandleActor.@Nullable PassOnBacklog passingOn;
     private @Nullable BacklogTransfer transfer;
 

@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 final class Admission {
 
     private static final String DISPLACED = "the queue is full, and a more important request took its place";
-    static final String NO_MEMORY =
-            "the requests that wait for it in this process have reached the limit for its memory";
 
     private Admission() {}
 
@@ -28,7 +26,7 @@ final class Admission {
         while (!memory.hold(ongoing.deployment, call, size)) {
             if (!displace(call, ongoing, nowNanos)) {
                 ongoing.listener.happened(CallEvent.REFUSED_MEMORY);
-                ongoing.reject(call, rejection(ongoing, NO_MEMORY, nowNanos), nowNanos);
+                ongoing.reject(call, rejection(ongoing, WaitingMemory.NO_MEMORY, nowNanos), nowNanos);
                 return false;
             }
         }
@@ -53,7 +51,7 @@ final class Admission {
         }
         if (!memory.hold(ongoing.deployment, message)) {
             ongoing.listener.happened(CallEvent.REFUSED_MEMORY);
-            return rejection(ongoing, NO_MEMORY, nowNanos);
+            return rejection(ongoing, WaitingMemory.NO_MEMORY, nowNanos);
         }
         return null;
     }

@@ -15,9 +15,6 @@ import java.util.List;
  */
 final class EvenShares {
 
-    /** The share of an actor that has had none yet. */
-    static final int NEW = -1;
-
     /** For which the others wait for an actor that is busy, and for one that has yet to start or to answer. */
     private static final long BUSY_NANOS = 250_000_000;
 
@@ -76,8 +73,9 @@ final class EvenShares {
         boolean awaitsStart = largest > 0;
         boolean hasNew = false;
         for (ReplicaLoad actor : actors) {
-            hasNew |= actor.share == NEW;
-            actor.share = !isAwaited(actor, now) ? 0 : actor.share == NEW ? ofMissing : actor.share;
+            hasNew |= actor.share == ReplicaLoad.NO_SHARE_YET;
+            actor.share =
+                    !isAwaited(actor, now) ? 0 : actor.share == ReplicaLoad.NO_SHARE_YET ? ofMissing : actor.share;
             largest = Math.max(largest, actor.share);
             awaitsStart |= actor.share > 0 && !actor.window().isKnown();
         }
@@ -113,7 +111,7 @@ final class EvenShares {
     }
 
     synchronized void given(ReplicaLoad actor, int messages, long arrivedNanos, long now) {
-        actor.share = actor.share == NEW ? 0 : Math.max(0, actor.share - messages);
+        actor.share = actor.share == ReplicaLoad.NO_SHARE_YET ? 0 : Math.max(0, actor.share - messages);
         actor.isPassedOver = false;
         latest = remembered(arrivedNanos) + messages;
         givenNanos = now;

@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicaLoad {
 
+    /** The {@link #share} of an actor that has had none. */
+    static final int NO_SHARE_YET = -1;
+
     /** For {@link KeyedChoice}: the hash of its id, and its recent calls with keys. */
     final long nameHash;
 
@@ -43,7 +46,7 @@ public final class ReplicaLoad {
     volatile long sentBeforeLast;
 
     /** For {@link EvenShares}, which writes both: how many more messages it may get, and whether it has left its last share untaken. */
-    volatile int share = EvenShares.NEW;
+    volatile int share = NO_SHARE_YET;
 
     boolean isPassedOver;
 

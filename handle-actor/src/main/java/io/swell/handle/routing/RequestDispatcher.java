@@ -26,9 +26,6 @@ public final class RequestDispatcher {
     /** A call waits for the replica of its key for a tenth of the time that it has waited for any. */
     private static final int KEY_WAIT_DIVISOR = 10;
 
-    /** How often a full actor is asked for its pace, since the news that it has room may be lost. */
-    static final long PACE_INQUIRY_NANOS = 250_000_000;
-
     /** Pairs of a replica and a parked group whose own replicas are full, for each event. A burst can park hundreds of groups. */
     private static final int MOST_COMPARED = 1_024;
 
@@ -196,7 +193,7 @@ public final class RequestDispatcher {
     }
 
     private void askFullActors(long now) {
-        long period = Math.floorDiv(now, PACE_INQUIRY_NANOS);
+        long period = Math.floorDiv(now, RunningReplicas.PACE_INQUIRY_NANOS);
         if (period != askedInPeriod) {
             askedInPeriod = period;
             ongoing.replicas()

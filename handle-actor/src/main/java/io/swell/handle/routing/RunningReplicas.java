@@ -35,6 +35,9 @@ public record RunningReplicas(
     /** Replicas with a configuration that is tried, and the share of the calls that they get. */
     public record Tried(List<ReplicaLoad> replicas, CallShare share) {}
 
+    /** How often a full actor is asked for its pace, since the news that it has room may be lost. */
+    static final long PACE_INQUIRY_NANOS = 250_000_000;
+
     /** Most waiting requests before a handle knows its deployment's limit. Generous, since that time is short. */
     public static final int MAX_QUEUED_BEFORE_LIMITS_ARE_KNOWN = 10_000;
 
@@ -167,7 +170,7 @@ public record RunningReplicas(
                 .filter(replica -> replica.couldHaveRoom(max) || !replica.takesMessages())
                 .mapToLong(replica -> replica.takesMessages()
                         ? replica.pause().nextTryNanos(nowNanos) - nowNanos
-                        : RequestDispatcher.PACE_INQUIRY_NANOS)
+                        : PACE_INQUIRY_NANOS)
                 .min()
                 .stream()
                 .map(rest -> rest + nowNanos)

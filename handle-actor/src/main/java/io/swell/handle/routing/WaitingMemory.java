@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WaitingMemory {
 
+    static final String NO_MEMORY =
+            "the requests that wait for it in this process have reached the limit for its memory";
+
     /**
      * The size of a request.
      *
@@ -70,7 +73,7 @@ public final class WaitingMemory {
 
     /** Why a request has found no room. */
     public static RequestOutcome.Rejected refusal(DeploymentId deployment) {
-        return new RequestOutcome.Rejected(deployment, -1, Admission.NO_MEMORY);
+        return new RequestOutcome.Rejected(deployment, -1, NO_MEMORY);
     }
 
     public Size sizeOfRequest(Object request) {

@@ -33,9 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe, by the lock of the pace. Neither user code nor a callback runs under that.
  */
-final class ActorInbox {
-
-    private static final String NO_REPLY = "the actor has not replied";
+final class ActorInbox implements RequestGauge.Actor {
 
     private final ActorLife<?> life;
     private final ActorPace pace;
@@ -89,14 +87,6 @@ final class ActorInbox {
         outbox = its;
     }
 
-    static TimeoutException noReply() {
-        return new TimeoutException(NO_REPLY);
-    }
-
-    static boolean isNoReply(Throwable failure) {
-        return failure instanceof TimeoutException && NO_REPLY.equals(failure.getMessage());
-    }
-
     ActorLife<?> life() {
         return life;
     }
@@ -105,14 +95,16 @@ final class ActorInbox {
         return isCapped;
     }
 
-    <T> T read(Function<ReplicaState, T> question) {
+    @Override
+    public <T> T read(Function<ReplicaState, T> question) {
         synchronized (pace) {
             return question.apply(state);
         }
     }
 
     /** If there is none, the replica is woken after the next turn. */
-    int room(RequestGauge gauge, long nowNanos) {
+    @Override
+    public int room(RequestGauge gauge, long nowNanos) {
         synchronized (pace) {
             int room = state.room(gauge.allowedFor(state), nowNanos);
             wasFull |= room == 0;
@@ -414,7 +406,7 @@ final class ActorInbox {
                 state.withdrawn(delivery.waiting());
                 noteIfCaughtUp();
             }
-            delivery.failRest(delivery == served, noReply(), why);
+            delivery.failRest(delivery == served, Delivery.noReply(), why);
         }
     }
 
@@ -615,7 +607,7 @@ final class ActorInbox {
         private Throwable whyLost() {
             Throwable cause = endangeredBy();
             return cause == null
-                    ? noReply()
+                    ? Delivery.noReply()
                     : new IllegalStateException(
                             "the actor failed while it had the request: " + Failures.rootCause(cause));
         }

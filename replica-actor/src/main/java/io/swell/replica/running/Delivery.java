@@ -7,6 +7,7 @@ import java.util.BitSet;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,8 @@ final class Delivery {
         /** The error of its reply, or null, goes to {@code onReply}. */
         Letter open(int index, Consumer<@Nullable Throwable> onReply) throws Exception;
     }
+
+    private static final String NO_REPLY = "the actor has not replied";
 
     /** Null outside of a replica. */
     final @Nullable ActiveRequest request;
@@ -50,6 +53,14 @@ final class Delivery {
         this.taken = size;
         this.letters = letters;
         this.deliveredNanos = nowNanos;
+    }
+
+    static TimeoutException noReply() {
+        return new TimeoutException(NO_REPLY);
+    }
+
+    static boolean isNoReply(Throwable failure) {
+        return failure instanceof TimeoutException && NO_REPLY.equals(failure.getMessage());
     }
 
     boolean mayBeGivenBack() {

@@ -132,7 +132,7 @@ public final class HostedActor<M> {
     void endAsk(RequestContext request) {
         CompletableFuture<?> reply = unanswered.get(request);
         if (reply != null) {
-            reply.completeExceptionally(ActorInbox.noReply());
+            reply.completeExceptionally(Delivery.noReply());
         }
     }
 

@@ -140,7 +140,11 @@ public final class ReplicaActor {
                 SpawningContext userContext = SpawningContext.of(replica, spec, context, host, gauge, origin);
                 GuardedHandler handler = GuardedHandler.create(
                         spec.handler(), factories, userContext, context.getSelf(), gauge.thread());
-                gauge.setHandler(handler);
+                if (handler.isRoutee()) {
+                    gauge.setRoutee(handler.routeeTraits());
+                } else if (handler.asActor() != null) {
+                    gauge.setActor();
+                }
                 log.setOfRouters(handler.isRoutee());
                 return new ReplicaActor(context, timers, replica, spec, handler, host, gauge, failedStarts, log)
                         .start(userContext);
@@ -274,8 +278,7 @@ public final class ReplicaActor {
         }
         failedStarts.forget(replica.deployment());
         work.begin();
-        ActorInbox inbox = gauge.actor();
-        if (inbox != null) {
+        if (gauge.actor() instanceof ActorInbox inbox) {
             actorDrain.follow(inbox.life());
         }
         log.started();

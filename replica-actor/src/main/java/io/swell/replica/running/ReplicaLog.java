@@ -83,7 +83,7 @@ public final class ReplicaLog {
 
     /** @param leftOut failures since the last one that was logged */
     void handlerFailed(CallContext call, long leftOut, Throwable failure) {
-        if (ActorInbox.isNoReply(failure)) { // its stack trace would be Swell's
+        if (Delivery.isNoReply(failure)) { // its stack trace would be Swell's
             undeliverable("A request is unfinished", call.requestId(), leftOut, Failures.message(failure));
             return;
         }

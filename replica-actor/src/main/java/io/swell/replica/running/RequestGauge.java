@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -32,6 +33,15 @@ public final class RequestGauge {
     static final class Shared {
         private final ActorPace pace = new ActorPace();
         private final AtomicReference<@Nullable FirstJobs> firstJobs = new AtomicReference<>();
+    }
+
+    /** The actor of a handler, which limits the requests. */
+    interface Actor {
+
+        /** The further requests that it takes now. */
+        int room(RequestGauge gauge, long nowNanos);
+
+        <T> T read(Function<ReplicaState, T> question);
     }
 
     /** Fewer requests do not show how long the next ones take. */
@@ -54,7 +64,7 @@ public final class RequestGauge {
     private final ThreadGauge jobThreads = new ThreadGauge();
     private volatile Shared shared = new Shared();
     /** Both are null unless the handler is an actor. */
-    private volatile @Nullable ActorInbox actor;
+    private volatile @Nullable Actor actor;
 
     private volatile @Nullable ChildActors children;
     private volatile @Nullable JobGate gate;
@@ -138,7 +148,7 @@ public final class RequestGauge {
         double seconds = busyNanos / 1e9;
         busyNanos = 0;
         isUseTold = false;
-        ActorInbox its = actor;
+        Actor its = actor;
         return its == null ? seconds : seconds + its.read(ReplicaState::takeSecondsAfterReplies);
     }
 
@@ -180,13 +190,13 @@ public final class RequestGauge {
     }
 
     /** The handler is an actor, which limits the requests from now on. */
-    void hostActor(ActorInbox its, ChildActors itsChildren) {
+    void hostActor(Actor its, ChildActors itsChildren) {
         children = itsChildren;
         actor = its;
     }
 
     @Nullable
-    ActorInbox actor() {
+    Actor actor() {
         return actor;
     }
 
@@ -206,7 +216,7 @@ public final class RequestGauge {
 
     /** The further requests that its actor takes now. */
     int roomAtActor() {
-        ActorInbox its = actor;
+        Actor its = actor;
         return its == null ? Integer.MAX_VALUE : its.room(this, nanoTime.getAsLong());
     }
 
@@ -241,11 +251,9 @@ public final class RequestGauge {
         return measuredSlots == 0 ? allowed : Math.min(allowed, measuredSlots);
     }
 
-    void setHandler(GuardedHandler handler) {
-        isActor = handler.asActor() != null;
-        if (handler.isRoutee()) {
-            setRoutee(handler.routeeTraits());
-        }
+    /** The handler is an actor, and not only has one. */
+    void setActor() {
+        isActor = true;
     }
 
     /** The handler is an actor to which routers send. */

@@ -160,7 +160,7 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
         boolean awaitsReply = !fields.emptyReplyTos(read).isEmpty();
         Object message = awaitsReply ? fields.withReplyTo(read, replyTo) : read;
         ActorRef<Object> sender = routee.isClassic() ? replyTo : null;
-        context.onAbandoned(() -> reply.completeExceptionally(ActorInbox.noReply()));
+        context.onAbandoned(() -> reply.completeExceptionally(Delivery.noReply()));
         return actor.inbox()
                 .deliver(context, 1, (i, onReply) -> letterOf(message, false, null, sender, onReply))
                 .whenComplete((done, failure) -> {

@@ -172,8 +172,9 @@ final class ServedCalls implements Work {
     public void begin() {
         hasBegun = true;
         context.getSelf().tell(mailbox);
-        ActorInbox inbox = site.gauge().actor();
-        actor = inbox == null ? null : new ActorWatch(inbox, site, requests, door, gate, answers);
+        actor = site.gauge().actor() instanceof ActorInbox inbox
+                ? new ActorWatch(inbox, site, requests, door, gate, answers)
+                : null;
         site.gauge().whenAllowedMore(() -> context.getSelf().tell(Signal.MORE_ALLOWED));
     }
 

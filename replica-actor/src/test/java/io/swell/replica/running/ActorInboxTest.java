@@ -77,7 +77,7 @@ final class ActorInboxTest {
     void anActorOwesNoTurnForAMessageThatHasGoneBeforeItWasCalledAgain() throws Exception {
         Delivery first = deliver();
         Delivery second = deliver();
-        var _ = first.end.thenRun(() -> inbox.abort(second, ActorInbox.noReply()));
+        var _ = first.end.thenRun(() -> inbox.abort(second, Delivery.noReply()));
 
         inbox.serve(new Idle());
 

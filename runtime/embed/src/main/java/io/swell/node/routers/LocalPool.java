@@ -10,6 +10,7 @@ import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.PoisonPill;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.handle.LocalPoolLink;
+import io.swell.handle.LocalPoolListener;
 import io.swell.replica.heap.HeapGauge;
 import io.swell.replica.host.LocalPoolReplicas;
 import io.swell.replica.running.PoolRoutee;
@@ -144,7 +145,7 @@ final class LocalPool {
         return declaresNumber ? limits : limits.withoutDefaultOfOne();
     }
 
-    private record OfHandle(ActorRef pool) implements LocalPoolLink.Listener {
+    private record OfHandle(ActorRef pool) implements LocalPoolListener {
         @Override
         public void limitsChanged(RoutingLimits limits) {
             pool.tell(new LimitsChanged(limits), ActorRef.noSender());
