@@ -4,7 +4,7 @@ import io.swell.bench.batches.Batches;
 import io.swell.bench.cost.Costs;
 import io.swell.bench.cost.FirstHour;
 import io.swell.bench.guest.Guest;
-import io.swell.bench.idle.IdleActors;
+import io.swell.bench.idle.IdleActorsBench;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.quality.Bottlenecks;
 import io.swell.bench.quality.DecisionQuality;
@@ -119,7 +119,7 @@ public final class BenchMain {
         benches.put("calls", new Calls());
         benches.put("routers", new RouterBench());
         benches.put("guest", new Guest());
-        benches.put("idle-actors", new IdleActors());
+        benches.put("idle-actors", new IdleActorsBench());
         benches.put("http", new HttpCalls());
         benches.put("fail-over", new FailOver());
         benches.put("workers", new WorkerSpeed());

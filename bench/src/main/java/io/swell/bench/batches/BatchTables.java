@@ -69,7 +69,7 @@ final class BatchTables {
                 new TextTable("batch", ">Swell: time", ">node-s", ">KEDA: time", ">node-s", ">peak: time", ">node-s");
         double[] sums = new double[6];
         for (Verdict it : verdicts) {
-            List<Run> runs =
+            List<BatchResult> runs =
                     List.of(it.run(), Keda.tuned(it.batch(), it.platform()), Fleets.forPeak(it.batch(), it.platform()));
             double[] figures = new double[sums.length];
             for (int i = 0; i < runs.size(); i++) {
@@ -137,7 +137,7 @@ final class BatchTables {
                         .collect(Collectors.joining(", "));
     }
 
-    private static String nodeSeconds(Run run) {
+    private static String nodeSeconds(BatchResult run) {
         return (run.keepsNodes() ? ">" : "") + whole(run.nodeSeconds());
     }
 

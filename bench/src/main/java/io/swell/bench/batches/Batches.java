@@ -24,7 +24,7 @@ public final class Batches implements Bench {
     @Override
     public BenchReport run(Call call) {
         int seed = call.number("--seed", 1);
-        List<Batch> batches = chosen(call, seed);
+        List<BenchBatch> batches = chosen(call, seed);
         System.out.println("seed " + seed);
         BenchReport report = new BenchReport("batches");
         if (call.has("--simulated")) {
@@ -39,9 +39,9 @@ public final class Batches implements Bench {
         return report;
     }
 
-    private static List<Verdict> simulate(List<Batch> batches, boolean isVerbose) {
+    private static List<Verdict> simulate(List<BenchBatch> batches, boolean isVerbose) {
         List<Verdict> verdicts = new ArrayList<>();
-        for (Batch batch : batches) {
+        for (BenchBatch batch : batches) {
             Timeline timeline = new Timeline(batch);
             verdicts.add(SimulatedBatch.play(batch, timeline));
             if (isVerbose) {
@@ -52,7 +52,7 @@ public final class Batches implements Bench {
     }
 
     /** The named rows take longest, so they come first. They are left out if only some numbers are asked for. */
-    static List<Batch> chosen(Call call, int seed) {
+    static List<BenchBatch> chosen(Call call, int seed) {
         if (call.has("--only")) {
             return Stream.of(call.options().getOrDefault("--only", "").split(",", -1))
                     .map(name -> named(name, seed))
@@ -63,15 +63,15 @@ public final class Batches implements Bench {
         BenchFailure.unless(first >= 1 && count >= 1, "--first and --count must be at least 1");
         boolean isWhole = !call.quick() && !call.has("--first") && !call.has("--count");
         return Stream.concat(
-                        isWhole ? Stream.of(Batch.step(), Batch.patient()) : Stream.empty(),
+                        isWhole ? Stream.of(BenchBatch.step(), BenchBatch.patient()) : Stream.empty(),
                         IntStream.range(first, first + count).mapToObj(number -> Drawing.batch(seed, number)))
                 .toList();
     }
 
-    private static Batch named(String name, int seed) {
+    private static BenchBatch named(String name, int seed) {
         return switch (name) {
-            case "step" -> Batch.step();
-            case "patient" -> Batch.patient();
+            case "step" -> BenchBatch.step();
+            case "patient" -> BenchBatch.patient();
             default -> {
                 BenchFailure.unless(
                         name.matches("[1-9]\\d{0,5}"), "--only takes step, patient and numbers from 1, was: " + name);

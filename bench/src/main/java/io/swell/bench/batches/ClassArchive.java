@@ -60,9 +60,9 @@ final class ClassArchive {
 
     /** Lists those of a first node that sends jobs, and of a second one that joins. */
     private static Path loadedClasses(Path folder) throws IOException {
-        List<Job> jobs = Batch.paced(Batch.computing(0.01, true), 0, (double) PATIENCE.toSeconds(), 0.05);
+        List<Job> jobs = BenchBatch.paced(BenchBatch.computing(0.01, true), 0, (double) PATIENCE.toSeconds(), 0.05);
         try (LimitedCluster cluster = new LimitedCluster(
-                new Batch("", "", Way.ROUTER, Batch.USUAL_WAIT, jobs, List.of(0.0), 0),
+                new BenchBatch("", "", JobWay.ROUTER, BenchBatch.USUAL_WAIT, jobs, List.of(0.0), 0),
                 1,
                 List.of("-XX:DumpLoadedClassList=" + folder.resolve("%p.txt")),
                 "swell.node-pools.pool.min-nodes = 1")) {

@@ -47,7 +47,7 @@ final class Drawing {
     private static final List<Kind> KINDS =
             List.of(Kind.COMPUTING, Kind.COMPUTING, Kind.LONG, Kind.MIXED, Kind.WAITING, Kind.HEAP);
     private static final List<Size> SIZES = List.of(Size.SMALL, Size.MEDIUM, Size.MEDIUM, Size.MEDIUM, Size.LARGE);
-    private static final List<Way> WAYS = List.of(Way.ROUTER, Way.ROUTER, Way.HANDLE, Way.SERVICE);
+    private static final List<JobWay> WAYS = List.of(JobWay.ROUTER, JobWay.ROUTER, JobWay.HANDLE, JobWay.SERVICE);
 
     /** The share of a node that the load beneath a batch uses. */
     private static final double STEADY_SHARE = 0.3;
@@ -69,18 +69,18 @@ final class Drawing {
     }
 
     /** @param number from 1 */
-    static Batch batch(long seed, int number) {
+    static BenchBatch batch(long seed, int number) {
         return new Drawing(seed, number).draw();
     }
 
-    private Batch draw() {
+    private BenchBatch draw() {
         Kind kind = deal(1, KINDS);
         Time time = deal(2, List.of(Time.values()));
         Size dealt = deal(3, SIZES);
         Size size = time == Time.REPEATED && dealt == Size.LARGE ? Size.MEDIUM : dealt; // to keep the bench short
         Job job = job(kind);
         int count = count(kind, job, random.nextDouble(size.least, size.most));
-        double later = Batch.LATER_SECONDS;
+        double later = BenchBatch.LATER_SECONDS;
         List<Double> rounds = switch (time) {
             case FIRST_SECOND -> List.of(0.0);
             case LATER, ON_STEADY_LOAD -> List.of(later);
@@ -97,13 +97,13 @@ final class Drawing {
                         .toPlainString(),
                 kind == Kind.HEAP ? job.heapMib() + " MiB" : inWords(kind),
                 inWords(time));
-        return new Batch(Integer.toString(number), words, deal(4, WAYS), Batch.USUAL_WAIT, jobs, rounds, 0);
+        return new BenchBatch(Integer.toString(number), words, deal(4, WAYS), BenchBatch.USUAL_WAIT, jobs, rounds, 0);
     }
 
     private Job job(Kind kind) {
         return switch (kind) {
-            case COMPUTING -> Batch.computing(oneOf(0.1, 0.4, 2), false);
-            case LONG -> Batch.computing(random.nextInt(15, 41), false);
+            case COMPUTING -> BenchBatch.computing(oneOf(0.1, 0.4, 2), false);
+            case LONG -> BenchBatch.computing(random.nextInt(15, 41), false);
             case MIXED -> {
                 double computes = oneOf(0.1, 0.4);
                 yield new Job(0, computes * Platform.CPU, computes * oneOf(1, 3), 0, false);
@@ -126,13 +126,13 @@ final class Drawing {
     /** Its jobs are like those of the batch, but short ones where those are long. */
     private static List<Job> beneath(Time time, Kind kind, Job job) {
         Job steady = kind == Kind.LONG
-                ? Batch.computing(0.2, true)
+                ? BenchBatch.computing(0.2, true)
                 : new Job(0, job.cpu(), job.waits(), job.heapMib(), true);
         double filling = Math.max(steady.cpu() / Platform.CPU, steady.waits() / Math.min(5, Platform.atATime(steady)));
         return switch (time) {
             case FIRST_SECOND -> List.of();
-            case LATER, REPEATED -> Batch.paced(steady, 0, Batch.LATER_SECONDS, QUIET_GAP);
-            case ON_STEADY_LOAD -> Batch.paced(steady, 0, Batch.HORIZON_SECONDS, filling / STEADY_SHARE);
+            case LATER, REPEATED -> BenchBatch.paced(steady, 0, BenchBatch.LATER_SECONDS, QUIET_GAP);
+            case ON_STEADY_LOAD -> BenchBatch.paced(steady, 0, BenchBatch.HORIZON_SECONDS, filling / STEADY_SHARE);
         };
     }
 

@@ -17,7 +17,7 @@ final class Fleets {
     private Fleets() {}
 
     /** Orders the fewest nodes that will do in the first second of each round, and gives each back as soon as no job is left for it. */
-    static Run ideal(Batch batch, Platform platform) {
+    static BatchResult ideal(BenchBatch batch, Platform platform) {
         return fewestNodes(batch, platform, count -> {
             Workers workers = new Workers(batch, platform);
             for (double round : batch.rounds()) {
@@ -31,7 +31,7 @@ final class Fleets {
     }
 
     /** The fewest nodes that will do, which run all the time. */
-    static Run forPeak(Batch batch, Platform platform) {
+    static BatchResult forPeak(BenchBatch batch, Platform platform) {
         return fewestNodes(batch, platform, count -> {
             Workers workers = new Workers(batch, platform);
             IntStream.range(0, count).forEach(_ -> workers.add(0, 0));
@@ -39,7 +39,7 @@ final class Fleets {
         });
     }
 
-    private static Run fewestNodes(Batch batch, Platform platform, IntFunction<Run> withNodes) {
+    private static BatchResult fewestNodes(BenchBatch batch, Platform platform, IntFunction<BatchResult> withNodes) {
         return cheapestOfQuick(
                 batch,
                 platform,
@@ -50,7 +50,8 @@ final class Fleets {
     }
 
     /** The cheapest of the runs in which no job waits longer than {@code slo.wait}, or that take about the best time. */
-    static Run cheapestOfQuick(Batch batch, Platform platform, List<Run> runs, Comparator<Run> cost) {
+    static BatchResult cheapestOfQuick(
+            BenchBatch batch, Platform platform, List<BatchResult> runs, Comparator<BatchResult> cost) {
         double best = runs.stream()
                 .mapToDouble(run -> batch.seconds(run.ends(), platform))
                 .min()

@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The application of the bench: the code of a job, and for each {@link Way} how it is registered and called. */
+/** The application of the bench: the code of a job, and for each {@link JobWay} how it is registered and called. */
 public final class JobCode {
 
     /** A {@link Job} as it is sent. Its answer is its number. */
@@ -62,7 +62,7 @@ public final class JobCode {
 
     private JobCode() {}
 
-    static NodeBuilder register(Way way, NodeBuilder node) {
+    static NodeBuilder register(JobWay way, NodeBuilder node) {
         return switch (way) {
             case ROUTER -> node.actor(Platform.DEPLOYMENT, Work.class, JobCode::actor);
             case HANDLE ->
@@ -74,7 +74,7 @@ public final class JobCode {
     }
 
     /** Returns what sends a task without waiting. The listener gets its number, and its failure if it has one. */
-    static Consumer<Task> sender(Way way, Swell swell, BiConsumer<Integer, @Nullable Throwable> ended) {
+    static Consumer<Task> sender(JobWay way, Swell swell, BiConsumer<Integer, @Nullable Throwable> ended) {
         return switch (way) {
             case ROUTER -> {
                 ActorSystem<?> system = swell.system();

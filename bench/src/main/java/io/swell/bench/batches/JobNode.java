@@ -39,7 +39,7 @@ public final class JobNode {
 
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(10);
 
-    private final Way way = Way.valueOf(System.getProperty(WAY));
+    private final JobWay way = JobWay.valueOf(System.getProperty(WAY));
     private JobSender sender = new JobSender(List.of());
     private @Nullable Swell swell;
 

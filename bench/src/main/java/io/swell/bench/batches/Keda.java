@@ -22,18 +22,18 @@ final class Keda {
      * With the best of several targets for this very batch, and a scale-down window of {@code keep-empty} in place of the HPA's five
      * minutes.
      */
-    static Run tuned(Batch batch, Platform platform) {
+    static BatchResult tuned(BenchBatch batch, Platform platform) {
         return Fleets.cheapestOfQuick(
                 batch,
                 platform,
                 DoubleStream.iterate(1, target -> target < 2_000, target -> 2 * target)
                         .mapToObj(target -> run(batch, platform, target))
                         .toList(),
-                Comparator.comparingDouble(Run::nodeSeconds));
+                Comparator.comparingDouble(BatchResult::nodeSeconds));
     }
 
     /** @param target the jobs for each pod */
-    static Run run(Batch batch, Platform platform, double target) {
+    static BatchResult run(BenchBatch batch, Platform platform, double target) {
         ScalingRules down = new ScalingRules(
                 ScalingRules.Select.MAX,
                 Math.round(1e6 * platform.keepEmptySeconds()),
@@ -46,7 +46,7 @@ final class Keda {
         Deque<Workers.Worker> pool = new ArrayDeque<>();
         // On average, a batch comes in the middle between two syncs.
         double firstSync = (batch.rounds().getFirst() + Hpa.SYNC_SECONDS / 2.0) % Hpa.SYNC_SECONDS;
-        for (double now = firstSync; now < Batch.HORIZON_SECONDS; now += Hpa.SYNC_SECONDS) {
+        for (double now = firstSync; now < BenchBatch.HORIZON_SECONDS; now += Hpa.SYNC_SECONDS) {
             workers.playUntil(now);
             int pods = 1 + pool.size();
             int wanted = hpa.byAverageValue(now, new Hpa.Sample((double) workers.open(now), pods), target, pods);

@@ -55,7 +55,7 @@ final class LimitedCluster implements AutoCloseable {
      * @param options of each JVM
      * @param settings beside those of the {@link Platform}
      */
-    LimitedCluster(Batch batch, double cpu, List<String> options, String settings) {
+    LimitedCluster(BenchBatch batch, double cpu, List<String> options, String settings) {
         this.cpu = cpu;
         try {
             folder = Files.createTempDirectory("swell-batches-");
@@ -81,7 +81,7 @@ final class LimitedCluster implements AutoCloseable {
         first.check();
     }
 
-    private List<String> command(Batch batch, List<String> options, String settings) {
+    private List<String> command(BenchBatch batch, List<String> options, String settings) {
         List<String> command = new ArrayList<>(JAVA);
         command.addAll(options);
         command.add("--sun-misc-unsafe-memory-access=allow");

@@ -41,7 +41,7 @@ final class RealBatch implements AutoCloseable {
     private static final double SILENCE_SECONDS = 45;
     private static final int LOG_LINES = 12;
 
-    private final Batch batch;
+    private final BenchBatch batch;
     private final boolean isVerbose;
     private final Timeline timeline;
     private final LimitedCluster cluster;
@@ -54,7 +54,7 @@ final class RealBatch implements AutoCloseable {
      *
      * @param nodesOfBench gets the nodes of its pool; those of other batches give the start time if it has none
      */
-    RealBatch(Batch batch, String archiveOption, Set<LimitedNode> nodesOfBench, boolean isVerbose) {
+    RealBatch(BenchBatch batch, String archiveOption, Set<LimitedNode> nodesOfBench, boolean isVerbose) {
         this.nodesOfBench = nodesOfBench;
         this.batch = batch;
         this.isVerbose = isVerbose;
@@ -109,7 +109,7 @@ final class RealBatch implements AutoCloseable {
 
     private void awaitNodes() {
         double earliest = now() + LATE_ORDER_SECONDS;
-        double latest = Batch.HORIZON_SECONDS;
+        double latest = BenchBatch.HORIZON_SECONDS;
         while (now() < latest) {
             Verdict soFar = verdict(List.of());
             if (!soFar.run().keepsNodes() && now() >= earliest) {
@@ -143,16 +143,16 @@ final class RealBatch implements AutoCloseable {
 
     private Verdict verdict(List<Double> ends) {
         double now = now();
-        List<Run.Node> nodes = cluster.pool().stream()
+        List<BatchResult.Node> nodes = cluster.pool().stream()
                 .map(node -> node.endedNanos()
-                        .map(ended -> new Run.Node(seconds(node.orderedNanos), seconds(ended), false))
-                        .orElse(new Run.Node(seconds(node.orderedNanos), now, true)))
+                        .map(ended -> new BatchResult.Node(seconds(node.orderedNanos), seconds(ended), false))
+                        .orElse(new BatchResult.Node(seconds(node.orderedNanos), now, true)))
                 .toList();
         double start = meanStart(cluster.pool())
                 .orElseGet(() -> meanStart(nodesOfBench)
                         .orElse(POOL_TO_FIRST_START
                                 * meanStart(List.of(cluster.first())).orElseThrow()));
-        return new Verdict(batch, new Platform(Platform.CPU - OWN_CPU, start), new Run(ends, nodes));
+        return new Verdict(batch, new Platform(Platform.CPU - OWN_CPU, start), new BatchResult(ends, nodes));
     }
 
     private static OptionalDouble meanStart(Collection<LimitedNode> nodes) {

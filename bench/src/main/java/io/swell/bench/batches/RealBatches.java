@@ -18,12 +18,12 @@ final class RealBatches {
 
     private RealBatches() {}
 
-    static List<Verdict> play(List<Batch> batches, int parallel, boolean isVerbose) {
+    static List<Verdict> play(List<BenchBatch> batches, int parallel, boolean isVerbose) {
         String archive = ClassArchive.option();
         Set<LimitedNode> nodes = ConcurrentHashMap.newKeySet();
         Semaphore places = new Semaphore(parallel);
         List<CompletableFuture<Verdict>> plays = new ArrayList<>();
-        for (Batch batch : batches) {
+        for (BenchBatch batch : batches) {
             boolean comesAtOnce = batch.rounds().getFirst() == 0;
             if (comesAtOnce) {
                 places.acquireUninterruptibly();

@@ -24,7 +24,7 @@ final class SimulatedBatch {
 
     private SimulatedBatch() {}
 
-    static Verdict play(Batch batch, Timeline timeline) {
+    static Verdict play(BenchBatch batch, Timeline timeline) {
         SwellSettings settings = SwellSettings.fromConfig(ConfigFactory.parseString(Platform.settings(batch.sloWait()))
                 .withFallback(ConfigFactory.defaultReference()));
         PoolSimulation.Result result = new PoolSimulation(
@@ -45,28 +45,28 @@ final class SimulatedBatch {
         return new Verdict(
                 batch,
                 PLATFORM,
-                new Run(
+                new BatchResult(
                         result.ends(),
                         result.nodes().stream()
-                                .map(node -> Run.Node.watched(node.ordered(), node.ended()))
+                                .map(node -> BatchResult.Node.watched(node.ordered(), node.ended()))
                                 .toList()));
     }
 
-    private static ClusterSimulation.Load load(Batch batch, SwellSettings settings) {
+    private static ClusterSimulation.Load load(BenchBatch batch, SwellSettings settings) {
         Trace.Builder jobs = new Trace.Builder();
         batch.jobs().forEach(job -> jobs.add(job.at(), job.cpu() + job.waits()));
         Trace trace = jobs.build()
                 .computing(job -> batch.jobs().get(job).cpu())
-                .lasting(Batch.HORIZON_SECONDS)
+                .lasting(BenchBatch.HORIZON_SECONDS)
                 .servedBy(
-                        batch.way() == Way.SERVICE
+                        batch.way() == JobWay.SERVICE
                                 ? ActorUse.NONE
                                 : new ActorUse(ActorUse.Kind.LONG_TURNS, 1, 0, true, 1));
         DeploymentConfig deployment = settings.deployments().getFirst();
         Conditions conditions = Conditions.of(deployment, settings, trace, REPLICA_START, batch.sloWait())
                 .withWarmReplicas(1)
                 .withHeap(new Heap(OWN_HEAP, (double) batch.job().heapMib() / Platform.HEAP_MIB));
-        return new ClusterSimulation.Load(deployment, trace, conditions, batch.way() == Way.HANDLE);
+        return new ClusterSimulation.Load(deployment, trace, conditions, batch.way() == JobWay.HANDLE);
     }
 
     private static void look(PoolSimulation.Moment moment, Timeline timeline) {

@@ -15,11 +15,11 @@ final class Timeline {
 
     private record Line(double at, String words) {}
 
-    private final Batch batch;
+    private final BenchBatch batch;
     private final List<Line> lines = new ArrayList<>();
     private String latestStatus = "";
 
-    Timeline(Batch batch) {
+    Timeline(BenchBatch batch) {
         this.batch = batch;
     }
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Swell's run of a batch, beside the ideal for the same platform. */
-record Verdict(Batch batch, Platform platform, Run run, Run ideal) {
+record Verdict(BenchBatch batch, Platform platform, BatchResult run, BatchResult ideal) {
 
     private static final double FACTOR = 1.2;
     private static final double MORE_SECONDS = 5;
@@ -12,7 +12,7 @@ record Verdict(Batch batch, Platform platform, Run run, Run ideal) {
     /** The default of {@code keep-after-peak}, for which Swell holds the nodes of a lasting load. */
     private static final double AFTER_PEAK_SECONDS = 180;
 
-    Verdict(Batch batch, Platform platform, Run run) {
+    Verdict(BenchBatch batch, Platform platform, BatchResult run) {
         this(batch, platform, run, Fleets.ideal(batch, platform));
     }
 

@@ -47,12 +47,12 @@ final class Workers {
         }
     }
 
-    private final Batch batch;
+    private final BenchBatch batch;
     private final Platform platform;
     private final List<Worker> workers = new ArrayList<>(List.of(new Worker(0, 0)));
     private final List<Double> ends = new ArrayList<>();
 
-    Workers(Batch batch, Platform platform) {
+    Workers(BenchBatch batch, Platform platform) {
         this.batch = batch;
         this.platform = platform;
     }
@@ -95,13 +95,13 @@ final class Workers {
                 - ends.stream().filter(end -> end <= now).count();
     }
 
-    Run finish() {
+    BatchResult finish() {
         playUntil(Double.POSITIVE_INFINITY);
-        return new Run(
+        return new BatchResult(
                 List.copyOf(ends),
                 workers.stream()
                         .skip(1)
-                        .map(worker -> Run.Node.watched(worker.ordered, worker.ended()))
+                        .map(worker -> BatchResult.Node.watched(worker.ordered, worker.ended()))
                         .toList());
     }
 }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** A node of {@link IdleActors}. All deployments have the same blocking actor, which knows nothing of Swell and has no stop message. */
+/** A node of {@link IdleActorsBench}. All deployments have the same blocking actor, which knows nothing of Swell and has no stop message. */
 public final class IdleNode {
 
     /** Its reply is the actor's id. */
@@ -39,16 +39,16 @@ public final class IdleNode {
     /** Without arguments, a process of the pool. Otherwise a node that takes commands, with those of {@link BenchNode#config}. */
     public static void main(String[] arguments) {
         if (arguments.length == 0) {
-            start(ConfigFactory.load(), new Census());
+            start(ConfigFactory.load(), new JvmCensus());
             return;
         }
         ChildCommands commands = new ChildCommands();
         System.setOut(System.err);
-        Census census = new Census();
+        JvmCensus census = new JvmCensus();
         Config config = BenchNode.config(
                 Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]), arguments[2], arguments[3]);
         Swell swell = start(config, census);
-        Jobs jobs = new Jobs(swell);
+        RoutedJobs jobs = new RoutedJobs(swell);
         commands.on("send", it -> {
                     jobs.send(it.path("deployment").asText(), it.path("jobs").asInt());
                     return Map.of();
@@ -77,7 +77,7 @@ public final class IdleNode {
                 """.formatted(NEIGHBOUR, mebibytes, mebibytes + 10);
     }
 
-    static Swell start(Config config, Census census) {
+    static Swell start(Config config, JvmCensus census) {
         NodeBuilder node = Swell.node(config);
         for (String name : config.getObject("swell.deployments").keySet()) {
             String key = "bench.model-mebibytes." + name;
@@ -85,11 +85,11 @@ public final class IdleNode {
             node.actor(name, Job.class, () -> worker(mebibytes, census));
         }
         Swell swell = node.start();
-        swell.system().systemActorOf(census.reporter(), Census.NAME, Props.empty());
+        swell.system().systemActorOf(census.reporter(), JvmCensus.NAME, Props.empty());
         return swell;
     }
 
-    private static Behavior<Job> worker(int mebibytes, Census census) {
+    private static Behavior<Job> worker(int mebibytes, JvmCensus census) {
         return Behaviors.setup(context -> {
             byte[][] model = new byte[mebibytes * 1024 / CHUNK_KIB][CHUNK_KIB * 1024];
             String id = UUID.randomUUID().toString();

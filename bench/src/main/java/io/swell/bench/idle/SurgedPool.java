@@ -4,7 +4,7 @@ import io.swell.Swell;
 import io.swell.bench.BenchReport;
 import io.swell.bench.Must;
 import io.swell.bench.Rig;
-import io.swell.bench.idle.Census.Counts;
+import io.swell.bench.idle.JvmCensus.Counts;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.BenchNode;
 import io.swell.bench.jvm.PoolProcesses;
@@ -68,9 +68,9 @@ final class SurgedPool implements AutoCloseable {
     private final BenchReport report;
     private final List<String> deployments;
     private final PoolProcesses processes = new PoolProcesses();
-    private final Census own = new Census();
+    private final JvmCensus own = new JvmCensus();
     private final Swell swell;
-    private final Jobs jobs;
+    private final RoutedJobs jobs;
     private final long beganNanos = System.nanoTime();
     private long surgeEndedNanos;
     private int unanswered;
@@ -81,13 +81,13 @@ final class SurgedPool implements AutoCloseable {
                 .mapToObj(i -> BenchNode.deployment(i).name())
                 .toList();
         String settings = IdleNode.SETTINGS
-                + Census.BINDING
+                + JvmCensus.BINDING
                 + SETTINGS
                 + IdleNode.neighbour(MODEL_MEBIBYTES)
                 + BenchNode.deployments(count);
         int port = BenchNode.freePort();
         this.swell = IdleNode.start(BenchNode.config(port, port, "controller, handle", settings), own);
-        this.jobs = new Jobs(swell);
+        this.jobs = new RoutedJobs(swell);
     }
 
     void surgeAndRest() {
@@ -235,7 +235,7 @@ final class SurgedPool implements AutoCloseable {
     /** By the id of each open node. */
     private Map<String, Counts> census() {
         Map<String, Counts> counts = new HashMap<>();
-        openNodes().forEach(node -> counts.put(node.id(), Census.ask(swell.system(), node.address())));
+        openNodes().forEach(node -> counts.put(node.id(), JvmCensus.ask(swell.system(), node.address())));
         return counts;
     }
 

@@ -20,7 +20,7 @@ public final class DecisionQuality implements Bench {
         Optional<MarkedPage> page = call.file("--markdown").map(file -> MarkedPage.read(file, QualityPage.PARTS));
         PublicLoads recorded = QualityRun.recorded(call);
         Matrix matrix = call.quick() ? Matrix.quick(recorded.present()) : Matrix.full(recorded.present());
-        QualityRun run = QualityRun.of(call, recorded, matrix, Bound.PROVED);
+        QualityRun run = QualityRun.of(call, recorded, matrix, CostBound.PROVED);
         run.report()
                 .line("")
                 .table(QualityTables.headline(CellSummary.of(run.results())).text());

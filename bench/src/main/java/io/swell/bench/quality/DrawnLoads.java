@@ -27,7 +27,7 @@ public final class DrawnLoads implements Bench {
         PublicLoads recorded = QualityRun.recorded(call);
         Matrix matrix =
                 new DrawnMatrix(recorded.present()).of(call.number("--first", 1), call.quick() ? LOADS_QUICK : LOADS);
-        QualityRun run = QualityRun.of(call, recorded, matrix, Bound.UNKNOWN);
+        QualityRun run = QualityRun.of(call, recorded, matrix, CostBound.UNKNOWN);
         page.map(document -> QualityPage.fillDrawn(document, run.results(), call.quick(), recorded.missing()))
                 .ifPresent(run.report()::page);
         return run.report();

@@ -36,7 +36,7 @@ public final class MatrixRun {
      * @param progress receives a line about the progress at most every ten seconds
      * @throws BenchFailure if the check of a run fails or a recording cannot be read
      */
-    public static List<CellResult> play(Matrix matrix, SloPolicy own, Bound bound, Consumer<String> progress) {
+    public static List<CellResult> play(Matrix matrix, SloPolicy own, CostBound bound, Consumer<String> progress) {
         ExecutorService threads =
                 Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
         try {
@@ -51,7 +51,7 @@ public final class MatrixRun {
         }
     }
 
-    private List<CellResult> play(CompletionService<Played> threads, SloPolicy own, Bound bound)
+    private List<CellResult> play(CompletionService<Played> threads, SloPolicy own, CostBound bound)
             throws ExecutionException, InterruptedException {
         List<Setting> settings = matrix.settings();
         List<List<CellResult>> results = new ArrayList<>();

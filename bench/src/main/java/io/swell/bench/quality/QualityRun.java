@@ -29,7 +29,7 @@ record QualityRun(BenchReport report, List<CellResult> results) {
     }
 
     /** Simulates all cells of the matrix. */
-    static QualityRun of(Call call, PublicLoads recorded, Matrix matrix, Bound bound) {
+    static QualityRun of(Call call, PublicLoads recorded, Matrix matrix, CostBound bound) {
         SloDeployment own = new SloDeployment("adaptive");
         List<CellResult> results = MatrixRun.play(matrix, own, bound, System.err::println);
         BenchReport report = new BenchReport(call.name());

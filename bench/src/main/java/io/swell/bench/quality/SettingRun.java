@@ -24,12 +24,12 @@ final class SettingRun {
     private static final double ROUNDING = 1e-9;
 
     private final Setting setting;
-    private final Stage stage;
+    private final Contest stage;
     private final Map<Integer, List<Score>> fixed = new HashMap<>();
 
     private SettingRun(Setting setting, Trace trace) {
         this.setting = setting;
-        this.stage = new Stage(setting, trace);
+        this.stage = new Contest(setting, trace);
     }
 
     /** The run of one contender, with a score for each SLO. */
@@ -45,11 +45,11 @@ final class SettingRun {
      *
      * @throws IllegalStateException if the check of a run fails
      */
-    static List<CellResult> of(Setting setting, SloPolicy own, Bound bound) {
+    static List<CellResult> of(Setting setting, SloPolicy own, CostBound bound) {
         return new SettingRun(setting, setting.workload().trace(setting.seed())).results(own, bound);
     }
 
-    private List<CellResult> results(SloPolicy own, Bound bound) {
+    private List<CellResult> results(SloPolicy own, CostBound bound) {
         List<Played> stock = new ArrayList<>();
         List<List<Played>> sweeps = new ArrayList<>();
         for (String name : PEERS) {

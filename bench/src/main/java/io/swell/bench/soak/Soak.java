@@ -100,7 +100,7 @@ public final class Soak implements Bench {
                 SoakLoad load =
                         new SoakLoad(cluster, queues.getRabbitTemplate(), web, new SoakSender(cluster.swell, journal));
                 Disturbances trouble = new Disturbances(cluster, load, journal, database, web);
-                Growth growth = play(cluster, trouble, turns, Duration.ofMinutes(minutes));
+                GrowthCheck growth = play(cluster, trouble, turns, Duration.ofMinutes(minutes));
                 load.finish();
                 BenchReport report = report(cluster, load, journal, trouble.incidents, growth);
                 trouble.poolSize.report(report);
@@ -112,11 +112,11 @@ public final class Soak implements Bench {
     }
 
     /** Each turn is taken at least once. The last sixth of the time has no controller. */
-    private static Growth play(SoakCluster cluster, Disturbances trouble, List<Episode> turns, Duration length)
+    private static GrowthCheck play(SoakCluster cluster, Disturbances trouble, List<Episode> turns, Duration length)
             throws Exception {
         Duration absence = length.dividedBy(6);
         long endNanos = System.nanoTime() + length.minus(absence).toNanos();
-        Growth growth = new Growth();
+        GrowthCheck growth = new GrowthCheck();
         ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor();
         Future<?> sampling = sampler.scheduleAtFixedRate(() -> sample(cluster, growth), 1, 1, TimeUnit.MINUTES);
 
@@ -143,7 +143,7 @@ public final class Soak implements Bench {
     }
 
     private static BenchReport report(
-            SoakCluster cluster, SoakLoad load, Journal journal, Incidents incidents, Growth growth) {
+            SoakCluster cluster, SoakLoad load, Journal journal, Incidents incidents, GrowthCheck growth) {
         BenchReport report = new BenchReport("soak")
                 .line("the pool launched %d nodes and had at most %d; %d JVMs were killed"
                         .formatted(
@@ -155,12 +155,12 @@ public final class Soak implements Bench {
         checkCalls(report, load, journal, incidents);
         checkExits(report, journal, incidents.killed());
         growth.report(report);
-        Rig.sleep(Growth.REST);
+        Rig.sleep(GrowthCheck.REST);
         growth.reportRest(report, cluster.usage());
         return report;
     }
 
-    private static void sample(SoakCluster cluster, Growth growth) {
+    private static void sample(SoakCluster cluster, GrowthCheck growth) {
         growth.add(cluster.usage());
         log(cluster.pool.pids().size() + " nodes in the pool; replicas: "
                 + cluster.status().stream()

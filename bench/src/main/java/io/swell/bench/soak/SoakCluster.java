@@ -219,7 +219,7 @@ final class SoakCluster implements AutoCloseable {
                 usage.put(name, jvm.ask("usage"));
             }
         });
-        usage.put("caller", new ObjectMapper().valueToTree(Growth.ofThisJvm()));
+        usage.put("caller", new ObjectMapper().valueToTree(GrowthCheck.ofThisJvm()));
         return usage;
     }
 

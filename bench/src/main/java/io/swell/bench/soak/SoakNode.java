@@ -166,7 +166,7 @@ public class SoakNode {
                     context.getEnvironment().getRequiredProperty("local.server.port"));
         }
         if (!Swell.isPoolProcess()) {
-            commands.on("usage", _ -> Growth.ofThisJvm()).serve();
+            commands.on("usage", _ -> GrowthCheck.ofThisJvm()).serve();
         }
     }
 

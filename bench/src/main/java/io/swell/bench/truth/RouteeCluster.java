@@ -30,7 +30,7 @@ final class RouteeCluster implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** @param setting its {@code max-ongoing-requests} */
-    record Deployment(String name, Routee routee, String setting) {}
+    record Deployment(String name, PlainActors routee, String setting) {}
 
     private final int management = BenchNode.freePort();
     private final Path logs;
@@ -51,7 +51,7 @@ final class RouteeCluster implements AutoCloseable {
 
     /** The README's settings. The node offers room for all replicas, so that no deployment takes that of another. */
     private static String configuration(List<Deployment> deployments) {
-        StringBuilder text = new StringBuilder(Routee.DISPATCHER + "\n");
+        StringBuilder text = new StringBuilder(PlainActors.DISPATCHER + "\n");
         text.append("swell.replica-host.resources.cpu = " + MAX_REPLICAS * deployments.size() + "\n");
         for (Deployment each : deployments) {
             text.append("routees." + each.name() + " = " + each.routee() + "\n");

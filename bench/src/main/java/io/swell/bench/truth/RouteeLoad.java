@@ -5,7 +5,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /** The calls of one row. They arrive at random times, which are the same in each run. */
-record RouteeLoad(Routee routee, Shape shape) {
+record RouteeLoad(PlainActors routee, Shape shape) {
 
     enum Shape {
         STEADY,
@@ -20,7 +20,7 @@ record RouteeLoad(Routee routee, Shape shape) {
     private static final int STEP_FACTOR = 25;
 
     static Stream<RouteeLoad> all() {
-        return Stream.of(Routee.values())
+        return Stream.of(PlainActors.values())
                 .flatMap(routee -> Stream.of(Shape.values()).map(shape -> new RouteeLoad(routee, shape)));
     }
 
@@ -28,7 +28,7 @@ record RouteeLoad(Routee routee, Shape shape) {
         return Truth.word(routee) + "/" + Truth.word(shape);
     }
 
-    Routee.Demand demand() {
+    PlainActors.Demand demand() {
         return shape == Shape.STEP ? routee.peak : routee.steady;
     }
 

@@ -23,7 +23,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * One of the two JVMs of {@link RouteeCluster}. Arguments: its port, the seed's port, its roles, and its configuration, in which {@code
- * routees} names the {@link Routee} of each deployment.
+ * routees} names the {@link PlainActors} of each deployment.
  */
 public final class RouteeNode {
 
@@ -51,8 +51,8 @@ public final class RouteeNode {
                         replica -> RequestHandler.ofBehavior(
                                 Integer.class,
                                 Integer.class,
-                                Routee.valueOf(kind.unwrapped().toString()).create(),
-                                Routee.Work::new)));
+                                PlainActors.valueOf(kind.unwrapped().toString()).create(),
+                                PlainActors.Work::new)));
         Swell swell = node.start();
         Map<String, Queue<Integer>> waits = new ConcurrentHashMap<>();
         new ChildCommands()

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 final class RouteeTrial {
 
     /** Takes the slow first calls of the JVMs, which would add replicas to whichever deployment gets them. */
-    private static final Deployment WARM_UP = new Deployment("warm-up", Routee.REPLIES_LATER, "200");
+    private static final Deployment WARM_UP = new Deployment("warm-up", PlainActors.REPLIES_LATER, "200");
 
     private record Play(RouteeLoad load, String setting) {
 
@@ -80,10 +80,10 @@ final class RouteeTrial {
 
     /** A round has all plays of one actor that waits, and one of an actor that computes. All at once would fill a CPU by their messages. */
     private static List<List<Play>> rounds(List<Play> plays) {
-        Map<Routee, List<Play>> byActor = plays.stream()
+        Map<PlainActors, List<Play>> byActor = plays.stream()
                 .collect(Collectors.groupingBy(each -> each.load().routee(), TreeMap::new, Collectors.toList()));
-        List<Play> computing = byActor.getOrDefault(Routee.COMPUTES, List.of());
-        byActor.remove(Routee.COMPUTES);
+        List<Play> computing = byActor.getOrDefault(PlainActors.COMPUTES, List.of());
+        byActor.remove(PlainActors.COMPUTES);
         List<List<Play>> waiting = List.copyOf(byActor.values());
         return IntStream.range(0, Math.max(waiting.size(), computing.size()))
                 .mapToObj(round -> Stream.concat(

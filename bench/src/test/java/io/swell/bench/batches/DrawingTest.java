@@ -22,10 +22,10 @@ class DrawingTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void sixBatchesHaveEachKindTimeAndWay(int seed) {
-        List<Batch> batches = chosen(Map.of("--count", "6"), seed);
+        List<BenchBatch> batches = chosen(Map.of("--count", "6"), seed);
 
-        assertThat(batches).extracting(Batch::way).contains(Way.values());
-        assertThat(batches.stream().map(Batch::words).toList().toString())
+        assertThat(batches).extracting(BenchBatch::way).contains(JobWay.values());
+        assertThat(batches.stream().map(BenchBatch::words).toList().toString())
                 .contains("computing", "long", "mixed", "waiting", "MiB")
                 .contains("first second", "later", "repeated", "on steady load");
     }
@@ -33,7 +33,7 @@ class DrawingTest {
     @Test
     void theWholeBenchHasTheNamedRowsToo() {
         assertThat(chosen(Map.of(), 1))
-                .extracting(Batch::name)
+                .extracting(BenchBatch::name)
                 .hasSize(22)
                 .startsWith("step", "patient", "1")
                 .endsWith("20");
@@ -44,7 +44,7 @@ class DrawingTest {
         assertThatThrownBy(() -> chosen(Map.of("--only", "3,steps"), 1)).hasMessageContaining("was: steps");
     }
 
-    private static List<Batch> chosen(Map<String, String> options, int seed) {
+    private static List<BenchBatch> chosen(Map<String, String> options, int seed) {
         return Batches.chosen(new Call("batches", false, options), seed);
     }
 }

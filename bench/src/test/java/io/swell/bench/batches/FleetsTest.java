@@ -36,44 +36,44 @@ class FleetsTest {
 
     @Test
     void eachRoundGetsNewNodes() {
-        assertRun(Rounds.of(90, Batch.computing(1, false), 0.0, 100.0), 6, 30, 174);
+        assertRun(Rounds.of(90, BenchBatch.computing(1, false), 0.0, 100.0), 6, 30, 174);
     }
 
     @Test
     void aBatchThatMeetsItsGoalAloneGetsNoNode() {
-        assertRun(Batch.patient(), 0, 180, 0);
+        assertRun(BenchBatch.patient(), 0, 180, 0);
     }
 
     @Test
     void aStepKeepsItsNodesToItsEnd() {
-        Run ideal = Fleets.ideal(Batch.step(), PLATFORM);
+        BatchResult ideal = Fleets.ideal(BenchBatch.step(), PLATFORM);
 
         // 15 s of work pile up in 10 s, and fall by 1.5 s each second. Jobs are late until 4 s of it are left.
-        assertThat(Batch.step().seconds(ideal.ends(), PLATFORM)).isCloseTo(18.5, within(0.5));
+        assertThat(BenchBatch.step().seconds(ideal.ends(), PLATFORM)).isCloseTo(18.5, within(0.5));
         assertThat(ideal.nodeSeconds()).isCloseTo(3 * 89, within(1.0));
     }
 
     @Test
     void theFleetForThePeakNeverStartsOrEnds() {
-        Batch batch = Rounds.computing(80, 1);
-        Run run = Fleets.forPeak(batch, PLATFORM);
+        BenchBatch batch = Rounds.computing(80, 1);
+        BatchResult run = Fleets.forPeak(batch, PLATFORM);
 
         assertThat(batch.seconds(run.ends(), PLATFORM)).isCloseTo(20, within(1e-6));
-        assertThat(run.nodeSeconds()).isEqualTo(3 * Batch.HORIZON_SECONDS);
+        assertThat(run.nodeSeconds()).isEqualTo(3 * BenchBatch.HORIZON_SECONDS);
     }
 
     @Test
     void kedaOrdersAtItsNextSyncAndRemovesAfterItsWindow() {
-        Batch batch = Rounds.computing(97, 1);
-        Run run = Keda.run(batch, PLATFORM, 1);
+        BenchBatch batch = Rounds.computing(97, 1);
+        BatchResult run = Keda.run(batch, PLATFORM, 1);
 
         // The last sync with open jobs is at 22.5 s, and the window of 18 s has passed two syncs later.
         assertThat(batch.seconds(run.ends(), PLATFORM)).isCloseTo(37, within(1e-6));
-        assertThat(run.nodes()).hasSize(3).containsOnly(new Run.Node(7.5, 52.5, false));
+        assertThat(run.nodes()).hasSize(3).containsOnly(new BatchResult.Node(7.5, 52.5, false));
     }
 
-    private static void assertRun(Batch batch, int nodes, double seconds, double nodeSeconds) {
-        Run ideal = Fleets.ideal(batch, PLATFORM);
+    private static void assertRun(BenchBatch batch, int nodes, double seconds, double nodeSeconds) {
+        BatchResult ideal = Fleets.ideal(batch, PLATFORM);
 
         assertThat(ideal.nodes()).hasSize(nodes);
         assertThat(batch.seconds(ideal.ends(), PLATFORM)).isCloseTo(seconds, within(1e-6));

@@ -12,14 +12,14 @@ final class Rounds {
 
     private Rounds() {}
 
-    static Batch of(int count, Job job, Double... rounds) {
+    static BenchBatch of(int count, Job job, Double... rounds) {
         List<Job> jobs = Stream.of(rounds)
                 .flatMap(round -> Collections.nCopies(count, job.sentAt(round)).stream())
                 .toList();
-        return new Batch("1", "", Way.ROUTER, Batch.USUAL_WAIT, jobs, List.of(rounds), 0);
+        return new BenchBatch("1", "", JobWay.ROUTER, BenchBatch.USUAL_WAIT, jobs, List.of(rounds), 0);
     }
 
-    static Batch computing(int count, double seconds) {
-        return of(count, Batch.computing(seconds, false), 0.0);
+    static BenchBatch computing(int count, double seconds) {
+        return of(count, BenchBatch.computing(seconds, false), 0.0);
     }
 }

@@ -12,10 +12,10 @@ class SimulatedBatchTest {
 
     @Test
     void eachJobEndsAfterItsOwnTimeOnTheFirstNode() {
-        Batch batch = Rounds.of(1, Batch.computing(0.4, false), 5.0, 30.0);
+        BenchBatch batch = Rounds.of(1, BenchBatch.computing(0.4, false), 5.0, 30.0);
         Timeline timeline = new Timeline(batch);
 
-        Run run = SimulatedBatch.play(batch, timeline).run();
+        BatchResult run = SimulatedBatch.play(batch, timeline).run();
 
         double seconds = batch.job().seconds(SimulatedBatch.PLATFORM.usableCpu());
         assertThat(run.ends().get(0)).isCloseTo(5 + seconds, within(1e-6));
@@ -26,9 +26,9 @@ class SimulatedBatchTest {
 
     @Test
     void nodesOfThePoolShareALargeBatchAfterTheirStart() {
-        List<Job> jobs = new ArrayList<>(Batch.paced(Batch.computing(0.4, true), 0, 12, 4));
-        jobs.addAll(Collections.nCopies(200, Batch.computing(0.4, false).sentAt(12)));
-        Batch batch = new Batch("1", "", Way.ROUTER, Batch.USUAL_WAIT, jobs, List.of(12.0), 0);
+        List<Job> jobs = new ArrayList<>(BenchBatch.paced(BenchBatch.computing(0.4, true), 0, 12, 4));
+        jobs.addAll(Collections.nCopies(200, BenchBatch.computing(0.4, false).sentAt(12)));
+        BenchBatch batch = new BenchBatch("1", "", JobWay.ROUTER, BenchBatch.USUAL_WAIT, jobs, List.of(12.0), 0);
 
         Verdict verdict = SimulatedBatch.play(batch, new Timeline(batch));
 
@@ -38,9 +38,9 @@ class SimulatedBatchTest {
 
     @Test
     void aNodeRunsOneLongJobWhileAnotherNodeCanBeOrdered() {
-        Batch batch = Rounds.of(2, Batch.computing(20, false), 5.0);
+        BenchBatch batch = Rounds.of(2, BenchBatch.computing(20, false), 5.0);
 
-        Run run = SimulatedBatch.play(batch, new Timeline(batch)).run();
+        BatchResult run = SimulatedBatch.play(batch, new Timeline(batch)).run();
 
         double alone = batch.job().seconds(SimulatedBatch.PLATFORM.usableCpu());
         assertThat(run.ends().get(0)).isCloseTo(5 + alone, within(1e-6));
@@ -48,9 +48,9 @@ class SimulatedBatchTest {
 
     @Test
     void aNodeRunsNoMoreJobsThanItsHeapHolds() {
-        Batch batch = Rounds.of(12, new Job(0, 0, 1, 80, false), 5.0);
+        BenchBatch batch = Rounds.of(12, new Job(0, 0, 1, 80, false), 5.0);
 
-        Run run = SimulatedBatch.play(batch, new Timeline(batch)).run();
+        BatchResult run = SimulatedBatch.play(batch, new Timeline(batch)).run();
 
         assertThat(run.ends().get(1)).isLessThan(7);
         assertThat(run.ends().get(11)).isGreaterThanOrEqualTo(5 + 12 / 2.0);

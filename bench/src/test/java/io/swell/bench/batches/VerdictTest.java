@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class VerdictTest {
 
     /** The ideal takes 50 s and 49 node-seconds, and {@code keep-empty} is 18 s. */
-    private static final Batch TWO_LONG_JOBS = Rounds.computing(2, 40);
+    private static final BenchBatch TWO_LONG_JOBS = Rounds.computing(2, 40);
 
     @ParameterizedTest
     @CsvSource({
@@ -27,23 +27,25 @@ class VerdictTest {
         "NaN, 60, false, LOST"
     })
     void judgesByTheIdeal(double end, double nodeSeconds, boolean stays, String words) {
-        Run run = new Run(List.of(40.0, end), List.of(new Run.Node(1, 1 + nodeSeconds, stays)));
+        BatchResult run = new BatchResult(List.of(40.0, end), List.of(new BatchResult.Node(1, 1 + nodeSeconds, stays)));
 
         assertThat(new Verdict(TWO_LONG_JOBS, PLATFORM, run).words()).isEqualTo(words);
     }
 
     @Test
     void aNodeThatStaysForTheNextRoundMayBeEmptyTwice() {
-        Batch batch = Rounds.of(2, Batch.computing(40, false), 0.0, 60.0);
-        Run run = new Run(List.of(40.0, 50.0, 100.0, 100.0), List.of(new Run.Node(1, 118, false)));
+        BenchBatch batch = Rounds.of(2, BenchBatch.computing(40, false), 0.0, 60.0);
+        BatchResult run =
+                new BatchResult(List.of(40.0, 50.0, 100.0, 100.0), List.of(new BatchResult.Node(1, 118, false)));
 
         assertThat(new Verdict(batch, PLATFORM, run).allowedNodeSeconds()).isCloseTo(1.2 * 98 + 36, within(1e-6));
     }
 
     @Test
     void thePatientBatchMayNotOrderEvenBriefly() {
-        Batch batch = Batch.patient();
-        Run run = new Run(Collections.nCopies(batch.jobs().size(), 100.0), List.of(new Run.Node(13, 14, false)));
+        BenchBatch batch = BenchBatch.patient();
+        BatchResult run = new BatchResult(
+                Collections.nCopies(batch.jobs().size(), 100.0), List.of(new BatchResult.Node(13, 14, false)));
 
         assertThat(new Verdict(batch, PLATFORM, run).words()).isEqualTo("COSTLY");
     }
@@ -62,7 +64,7 @@ class VerdictTest {
     private static BenchReport reportOf(double end) {
         BenchReport report = new BenchReport("batches");
         BatchTables.besideIdeal(
-                List.of(new Verdict(TWO_LONG_JOBS, PLATFORM, new Run(List.of(40.0, end), List.of()))), report);
+                List.of(new Verdict(TWO_LONG_JOBS, PLATFORM, new BatchResult(List.of(40.0, end), List.of()))), report);
         return report;
     }
 }

@@ -27,13 +27,13 @@ class SettingRunTest {
     private static final Setting SETTING = new Setting(LOAD, 1, 10, 5, List.of(0.5, 2.0));
     private static final SloPolicy OWN = new SloDeployment("ongoing-requests");
 
-    private static List<CellResult> play(Bound bound) {
+    private static List<CellResult> play(CostBound bound) {
         return SettingRun.of(SETTING, OWN, bound);
     }
 
     @Test
     void playsOneCellForEachSlo() {
-        List<CellResult> results = play(Bound.UNKNOWN);
+        List<CellResult> results = play(CostBound.UNKNOWN);
 
         assertThat(results)
                 .extracting(CellResult::cell)
@@ -48,8 +48,8 @@ class SettingRunTest {
 
     @Test
     void tunesEachPeerToItsCheapestSetPointThatMeetsTheSlo() {
-        CellResult result = play(Bound.UNKNOWN).get(0);
-        Stage stage = new Stage(SETTING, LOAD.trace(1));
+        CellResult result = play(CostBound.UNKNOWN).get(0);
+        Contest stage = new Contest(SETTING, LOAD.trace(1));
         List<Score> sweep = new ArrayList<>();
         Baseline.named("knative")
                 .setPoints()
@@ -71,8 +71,8 @@ class SettingRunTest {
 
     @Test
     void theFixedSizeIsTheSmallestThatMeetsTheSlo() {
-        Stage stage = new Stage(SETTING, LOAD.trace(1));
-        Rival fixed = play(Bound.UNKNOWN).get(0).fixed().orElseThrow();
+        Contest stage = new Contest(SETTING, LOAD.trace(1));
+        Rival fixed = play(CostBound.UNKNOWN).get(0).fixed().orElseThrow();
         int replicas = Integer.parseInt(fixed.setting());
 
         assertThat(stage.play(Baseline.named("fixed=" + replicas)).get(0)).isEqualTo(fixed.score());
@@ -92,10 +92,10 @@ class SettingRunTest {
     void theMatrixRunGivesTheSameResultsAsSingleRuns() {
         Matrix matrix = new Matrix(List.of(SETTING, new Setting(LOAD, 2, 10, 5, List.of(1.0))));
 
-        List<CellResult> results = MatrixRun.play(matrix, OWN, Bound.UNKNOWN, line -> {});
+        List<CellResult> results = MatrixRun.play(matrix, OWN, CostBound.UNKNOWN, line -> {});
 
         assertThat(results).hasSize(3);
-        assertThat(results.subList(0, 2)).isEqualTo(play(Bound.UNKNOWN));
+        assertThat(results.subList(0, 2)).isEqualTo(play(CostBound.UNKNOWN));
         assertThat(results.get(2).cell().seed()).isEqualTo(2);
     }
 
@@ -104,7 +104,7 @@ class SettingRunTest {
         Workload broken = new Workload("broken", false, random -> Trace.of(new double[] {1, 0}, new double[] {1, 1}));
         Matrix matrix = new Matrix(List.of(new Setting(broken, 1, 10, 5, List.of(1.0))));
 
-        assertThatThrownBy(() -> MatrixRun.play(matrix, OWN, Bound.UNKNOWN, line -> {}))
+        assertThatThrownBy(() -> MatrixRun.play(matrix, OWN, CostBound.UNKNOWN, line -> {}))
                 .isInstanceOf(BenchFailure.class)
                 .hasMessageContaining("requests must come in order");
     }

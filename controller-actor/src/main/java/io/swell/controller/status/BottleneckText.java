@@ -3,7 +3,7 @@ package io.swell.controller.status;
 import static io.swell.controller.load.throughput.MeasuredText.number;
 
 import io.swell.controller.load.bottleneck.ProcessorUse;
-import io.swell.controller.load.throughput.Window;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.status.diagnosis.Diagnosis;
 import io.swell.controller.status.diagnosis.Symptoms;
 import io.swell.shared.protocol.hosts.HostUse;
@@ -61,8 +61,8 @@ final class BottleneckText {
     }
 
     private static String numbers(Symptoms.Plateau plateau, String unit) {
-        Window fewer = plateau.fewer();
-        Window more = plateau.more();
+        ThroughputWindow fewer = plateau.fewer();
+        ThroughputWindow more = plateau.more();
         double gain = more.rate() / fewer.rate();
         String after = number(more.rate()) + "/s";
         String answers = Math.abs(gain - 1) < SAME

@@ -11,7 +11,7 @@ import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.load.bottleneck.Bottleneck;
 import io.swell.controller.load.slots.ActorWindows;
-import io.swell.controller.load.throughput.Window;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.nodes.ServerAdvice;
 import io.swell.controller.status.DecisionText.Subject;
 import io.swell.controller.status.diagnosis.Alarm;
@@ -224,7 +224,7 @@ final class DeploymentStatuses {
                         Optional.of(sizing(diagnosis, recent))));
     }
 
-    private ClusterStatus.ReplicaSizing sizing(Diagnosis diagnosis, Window recent) {
+    private ClusterStatus.ReplicaSizing sizing(Diagnosis diagnosis, ThroughputWindow recent) {
         Symptoms seen = diagnosis.evidence();
         DeploymentId id = seen.config().id();
         DeploymentScaler scaler = autoscaler.of(id);

@@ -10,7 +10,7 @@ import io.swell.controller.load.slots.AutoSlots;
 import io.swell.controller.load.slots.CallProfile;
 import io.swell.controller.load.slots.Capacity;
 import io.swell.controller.load.slots.SlotLimit;
-import io.swell.controller.load.throughput.Window;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.status.diagnosis.Symptoms;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.protocol.hosts.ActorUse;
@@ -98,7 +98,7 @@ final class SlotText {
      * @param nodeCpu processors that a node offers; 0 if that is not known
      * @param hosts nodes that run its replicas; quiet replicas share a CPU, so these may be fewer than their size suggests
      */
-    String advice(Window recent, int running, int target, double nodeCpu, int hosts) {
+    String advice(ThroughputWindow recent, int running, int target, double nodeCpu, int hosts) {
         if (config.measuresSlots()
                 || slots instanceof ActorWindows
                 || config.routing().batch().maxSize().isPresent()
@@ -148,7 +148,7 @@ final class SlotText {
     }
 
     /** Whether an actor overlaps its calls shows only once it has had more of them, so no saving is promised. */
-    private String adviceForActor(ActorUse actor, Window recent, int running) {
+    private String adviceForActor(ActorUse actor, ThroughputWindow recent, int running) {
         String cure = "set swell.deployments." + config.id() + ".max-ongoing-requests = auto";
         if (actor.slots() == 0) {
             boolean hasRoom = calls.slotsFor(account.config().cpu()) >= (long) FAR_OFF * slots.present()
@@ -180,7 +180,7 @@ final class SlotText {
     }
 
     /** The slots with which the fewest replicas keep up with the arrivals, and work off the queue in time. */
-    private int needed(Window recent) {
+    private int needed(ThroughputWindow recent) {
         double patienceSeconds = Math.max(
                 1,
                 config.autoscaling()
@@ -201,14 +201,14 @@ final class SlotText {
     }
 
     /** Whether work waits for slots or partitions, and not for a CPU. */
-    private boolean queues(Window recent, int running) {
+    private boolean queues(ThroughputWindow recent, int running) {
         double usable = Math.min((double) slots.present() * Math.max(1, running), partitions());
         return recent.atOnce() / usable > 0.8
                 && recent.waitedSeconds() > recent.workedSeconds()
                 && busyByCpu(recent) < running / 2.0;
     }
 
-    private double busyByCpu(Window recent) {
+    private double busyByCpu(ThroughputWindow recent) {
         return account.calls().busyByCpu(recent.atOnce(), account.config().cpu());
     }
 
@@ -216,7 +216,7 @@ final class SlotText {
         return worker.partitions() == 0 ? Integer.MAX_VALUE : worker.partitions();
     }
 
-    private String ofTooFew(Window recent, int fitting, int running, int target, double nodeCpu, int hosts) {
+    private String ofTooFew(ThroughputWindow recent, int fitting, int running, int target, double nodeCpu, int hosts) {
         double full = recent.atOnce() / slots.present() / Math.max(1, running);
         double byCpu = busyByCpu(recent);
         double unserved = Math.max(1, (double) recent.arrivals() / Math.max(1, recent.answers()));
@@ -237,7 +237,7 @@ final class SlotText {
         return nodeCpu == 0 ? 0 : (int) Math.ceil(replicas * account.config().cpu() / nodeCpu - 1e-9);
     }
 
-    private String ofTooMany(Window recent, int fitting, int running) {
+    private String ofTooMany(ThroughputWindow recent, int fitting, int running) {
         boolean hidesWait = slots.present() >= FAR_OFF * fitting
                 && recent.atOnce() > fitting * running
                 && calls.cpuWaitSeconds() > promisedSeconds() / 2;

@@ -3,7 +3,7 @@ package io.swell.controller.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.load.slots.UsualTime;
-import io.swell.controller.load.throughput.Window;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import org.junit.jupiter.api.Test;
 
 class CrowdingTest {
@@ -13,7 +13,7 @@ class CrowdingTest {
 
     private void play(int seconds, double rate, double callSeconds, boolean isCrowded) {
         for (int second = 0; second < seconds; second += 5) {
-            usual.add(new Window(5, 0, Math.round(5 * rate), 0, 0, 5 * rate * callSeconds, false));
+            usual.add(new ThroughputWindow(5, 0, Math.round(5 * rate), 0, 0, 5 * rate * callSeconds, false));
             crowding.observe(5, 5 * rate * callSeconds, 5 * rate, isCrowded, false);
         }
     }

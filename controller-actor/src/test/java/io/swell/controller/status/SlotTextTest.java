@@ -9,8 +9,8 @@ import io.swell.controller.load.slots.ActorCounts;
 import io.swell.controller.load.slots.ActorStates;
 import io.swell.controller.load.slots.CallUse;
 import io.swell.controller.load.slots.SlotConfig;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.load.throughput.Totals;
-import io.swell.controller.load.throughput.Window;
 import io.swell.controller.status.diagnosis.Seen;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
@@ -27,7 +27,7 @@ class SlotTextTest {
     private WorkerTraits worker = WorkerTraits.NONE;
     private ActorUse actor = ActorUse.NONE;
     private final Seen seen = new Seen();
-    private Window recent = Window.EMPTY;
+    private ThroughputWindow recent = ThroughputWindow.EMPTY;
 
     /** After 20 s with 100 calls a second. Times are in milliseconds. */
     private SlotText text(String keys, int cpu, int cpuWait, int wait, int queued) {
@@ -53,7 +53,7 @@ class SlotTextTest {
         account.take(new ActorStates(actor.hasWindow(), 0, 0, false, ActorCounts.NONE), 1);
         account.watch(start, 0, null);
         account.watch(end, 0, null);
-        recent = Window.between(start, end, false);
+        recent = ThroughputWindow.between(start, end, false);
         seen.config = config;
         return new SlotText(seen.symptoms(), account, worker);
     }

@@ -8,11 +8,11 @@ public final class HeldBacklog {
 
     private static final int LONGEST_PIECE = 512;
 
-    private final Backlog backlog;
+    private final MessageBacklog backlog;
     private final RequestDispatcher dispatcher;
     private final OngoingRequests ongoing;
 
-    HeldBacklog(Backlog backlog, RequestDispatcher dispatcher) {
+    HeldBacklog(MessageBacklog backlog, RequestDispatcher dispatcher) {
         this.backlog = backlog;
         this.dispatcher = dispatcher;
         this.ongoing = dispatcher.ongoing;

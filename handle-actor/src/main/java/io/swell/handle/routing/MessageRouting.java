@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the handle of routers does beyond its {@link RequestDispatcher}. Messages wait in a {@link Backlog}. A run of them is never repeated, keeps its
+ * What the handle of routers does beyond its {@link RequestDispatcher}. Messages wait in a {@link MessageBacklog}. A run of them is never repeated, keeps its
  * {@linkplain MessageOrder order}, and has no deadline once a replica has it. It has two more ways out of the queue than a free slot:
  *
  * <ul>
@@ -34,7 +34,7 @@ public final class MessageRouting {
     private final RequestDispatcher dispatcher;
     private final OngoingRequests ongoing;
     private final CallQueue queue;
-    private final Backlog backlog;
+    private final MessageBacklog backlog;
     private final NeedsReporter needs;
     private final MessageOrder order = new MessageOrder();
 
@@ -54,7 +54,7 @@ public final class MessageRouting {
         this.dispatcher = dispatcher;
         this.ongoing = dispatcher.ongoing;
         this.queue = ongoing.attempts.queue();
-        this.backlog = new Backlog(dispatcher, order, timeoutNanos, contexts, this::onSpread);
+        this.backlog = new MessageBacklog(dispatcher, order, timeoutNanos, contexts, this::onSpread);
         this.needs = new NeedsReporter(ongoing, backlog);
         ongoing.routesMessages(backlog);
         dispatcher.inquiries = new Inquiries(ongoing, order, dispatcher.sender);

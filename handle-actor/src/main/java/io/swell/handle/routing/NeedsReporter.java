@@ -20,13 +20,13 @@ final class NeedsReporter {
     private static final long UNSEEN_INTERVAL_NANOS = 5_000_000_000L;
 
     private final OngoingRequests ongoing;
-    private final Backlog backlog;
+    private final MessageBacklog backlog;
     private @Nullable RouterNeeds reported;
     private long reportedNanos;
     private long reportedStays;
     private long reportedNumber;
 
-    NeedsReporter(OngoingRequests ongoing, Backlog backlog) {
+    NeedsReporter(OngoingRequests ongoing, MessageBacklog backlog) {
         this.ongoing = ongoing;
         this.backlog = backlog;
     }

@@ -41,7 +41,7 @@ public final class OngoingRequests {
     private int unanswered;
 
     /** Null unless it is the handle of routers. */
-    private @Nullable Backlog backlog;
+    private @Nullable MessageBacklog backlog;
 
     public OngoingRequests(DeploymentId deployment, LoadMeter meter, CallListener listener) {
         this.deployment = deployment;
@@ -62,12 +62,12 @@ public final class OngoingRequests {
         attempts.queue().unpark();
     }
 
-    void routesMessages(Backlog waiting) {
+    void routesMessages(MessageBacklog waiting) {
         backlog = waiting;
     }
 
     @Nullable
-    Backlog backlog() {
+    MessageBacklog backlog() {
         return backlog;
     }
 

@@ -123,7 +123,7 @@ public final class ReplicaReplies {
     }
 
     private boolean staysHere(Attempt attempt, RoutedMessage message, HandlerFailed why, long now) {
-        Backlog backlog = ongoing.backlog();
+        MessageBacklog backlog = ongoing.backlog();
         return backlog != null && backlog.staying.takeUnread(attempt, message, why, now);
     }
 

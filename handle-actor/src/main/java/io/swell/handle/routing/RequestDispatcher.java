@@ -204,7 +204,7 @@ public final class RequestDispatcher {
     }
 
     private Step step(long now) {
-        Backlog backlog = ongoing.backlog();
+        MessageBacklog backlog = ongoing.backlog();
         if (backlog != null) {
             backlog.staying.review(now);
             backlog.moveUp(now);
@@ -338,7 +338,7 @@ public final class RequestDispatcher {
     }
 
     void send(Attempt attempt, ReplicaLoad replica, long now) {
-        Backlog backlog = ongoing.backlog();
+        MessageBacklog backlog = ongoing.backlog();
         if (backlog != null) {
             backlog.fit(attempt, replica, now);
         }

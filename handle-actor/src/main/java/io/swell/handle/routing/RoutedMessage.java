@@ -13,7 +13,7 @@ public final class RoutedMessage {
 
     /** A router, as its handle sees it. */
     public abstract static class Source {
-        /** Its messages in the {@link Backlog}. */
+        /** Its messages in the {@link MessageBacklog}. */
         int waiting;
 
         /** Its {@link StayingMessages} that wait. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StayingMessages {
 
-    /** Each has a call of its own, which takes far more memory than a place in the {@link Backlog}. Behind so many, all messages wait. */
+    /** Each has a call of its own, which takes far more memory than a place in the {@link MessageBacklog}. Behind so many, all messages wait. */
     static final int MOST_WAITING = 10_000;
 
     /** A backlog that has waited so long is probed, once in that time. */

@@ -16,7 +16,7 @@ import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** A consumer group of a Redis stream, with the connection to its server. */
-record Group(Link link, String stream, String name) {
+record Group(RedisLink link, String stream, String name) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Group.class);
     private static final Pattern EVICTS = Pattern.compile("(?s)\\nmaxmemory:[1-9].*maxmemory_policy:(allkeys-\\w+)");

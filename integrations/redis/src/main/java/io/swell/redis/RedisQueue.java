@@ -97,7 +97,7 @@ public final class RedisQueue implements JobQueue<StreamEntry> {
      * @param maxAttempts after which an entry is copied to the stream {@code STREAM:GROUP:dead} and acknowledged
      */
     public RedisQueue(UnifiedJedis redis, String stream, String group, Duration lease, int maxAttempts) {
-        this(redis, new Group(Link.beside(redis), stream, group), lease, maxAttempts, Backoff.DEFAULT);
+        this(redis, new Group(RedisLink.beside(redis), stream, group), lease, maxAttempts, Backoff.DEFAULT);
     }
 
     private RedisQueue(UnifiedJedis redis, Group group, Duration lease, int maxAttempts, Backoff backoff) {
@@ -112,17 +112,17 @@ public final class RedisQueue implements JobQueue<StreamEntry> {
         this.maxAttempts = maxAttempts;
         this.backoff = backoff;
         this.group = group;
-        this.reader = groupWith(Link.beside(redis));
+        this.reader = groupWith(RedisLink.beside(redis));
         this.backlog = new StreamBacklog(group, lease.toMillis());
     }
 
-    private Group groupWith(Link link) {
+    private Group groupWith(RedisLink link) {
         return new Group(link, group.stream(), group.name());
     }
 
     /** A new consumer with other pauses before retries. */
     public RedisQueue withBackoff(Backoff backoff) {
-        return new RedisQueue(redis, groupWith(Link.beside(redis)), lease, maxAttempts, backoff);
+        return new RedisQueue(redis, groupWith(RedisLink.beside(redis)), lease, maxAttempts, backoff);
     }
 
     /**
@@ -130,7 +130,7 @@ public final class RedisQueue implements JobQueue<StreamEntry> {
      * anew, so that other groups get it too. May be called in any process.
      */
     public long retryDead() {
-        return new DeadEntries(groupWith(Link.through(redis))).retryAll();
+        return new DeadEntries(groupWith(RedisLink.through(redis))).retryAll();
     }
 
     /** Leaves the check of the server to the first take, so that the replica recovers when the fault is mended. */

@@ -301,7 +301,7 @@ class RedisQueueTest {
         queue.take(1);
         redis.xgroupCreateConsumer("jobs", "workers", "billing");
         redis.xgroupCreateConsumer("jobs", "workers", "swell-0a1b2c3d-0000-4000-8000-000000000000");
-        StreamBacklog withShortLease = new StreamBacklog(new Group(Link.through(redis), "jobs", "workers"), 1);
+        StreamBacklog withShortLease = new StreamBacklog(new Group(RedisLink.through(redis), "jobs", "workers"), 1);
 
         await().atMost(1, MINUTES).untilAsserted(() -> {
             withShortLease.read();
@@ -441,6 +441,6 @@ class RedisQueueTest {
     }
 
     private Pool<?> pool() {
-        return Objects.requireNonNull(Link.poolOf(redis));
+        return Objects.requireNonNull(RedisLink.poolOf(redis));
     }
 }

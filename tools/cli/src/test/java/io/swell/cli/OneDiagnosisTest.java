@@ -20,7 +20,7 @@ import io.swell.controller.load.bottleneck.ProcessorUse;
 import io.swell.controller.load.chain.Link;
 import io.swell.controller.load.pace.ReportPace;
 import io.swell.controller.load.slots.Slowdown;
-import io.swell.controller.load.throughput.Window;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.nodes.AppliedPools;
 import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.status.StatusBoard;
@@ -334,8 +334,8 @@ class OneDiagnosisTest {
             return Optional.of(new Symptoms.Plateau(window(10), window(100), usefulReplicas));
         }
 
-        static Window window(int atOnce) {
-            return new Window(20, 1_540, 1_540, 0, 0, 20.0 * atOnce, false);
+        static ThroughputWindow window(int atOnce) {
+            return new ThroughputWindow(20, 1_540, 1_540, 0, 0, 20.0 * atOnce, false);
         }
 
         /** Of 1,000 requests. */

@@ -4,8 +4,8 @@ import io.swell.controller.autoscaling.adaptive.ActorReason.Stop;
 import io.swell.controller.load.WholeReplicas;
 import io.swell.controller.load.account.LoadAccount;
 import io.swell.controller.load.throughput.KeptTotals;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.load.throughput.Totals;
-import io.swell.controller.load.throughput.Window;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.load.Patience;
 import io.swell.shared.protocol.hosts.ActorUse;
@@ -159,7 +159,7 @@ public final class ActorSizing {
             forOverdue = 0;
         } else if (totals.hasNewsSince(before) || totals.waitedMicros() != before.waitedMicros()) {
             seen.set(totals);
-            Window step = atActors(before, totals, account);
+            ThroughputWindow step = atActors(before, totals, account);
             int busy = Math.min(WholeReplicas.up((double) totals.working() / slots), running);
             rate = step.seconds() > 0 ? (double) step.ended() / step.seconds() : rate;
             boolean areOfRouters = account.calls().areOfRouters(); // slots have ceilings of their own
@@ -180,17 +180,17 @@ public final class ActorSizing {
     }
 
     /** A step as the actors see it: a message arrives when one of them gets it, and its timeout is not their failure. */
-    private Window atActors(Totals from, Totals to, LoadAccount account) {
-        Window all = Window.between(from, to, false);
+    private ThroughputWindow atActors(Totals from, Totals to, LoadAccount account) {
+        ThroughputWindow all = ThroughputWindow.between(from, to, false);
         long failures =
                 Math.round((double) all.failures() * (1 - account.outcomes().timeoutShare()));
         long begun = all.answers() + failures + to.working() - from.working();
         double worked = Math.min(Math.max(from.replicas(), to.replicas()) * all.seconds(), all.workedSeconds() / slots);
-        return new Window(all.seconds(), begun, all.answers(), failures, 0, worked, false);
+        return new ThroughputWindow(all.seconds(), begun, all.answers(), failures, 0, worked, false);
     }
 
     /** The actors for messages that have waited too long, since those ahead of them are longer than usual. Only the latest step shows how long. */
-    private int forOverdue(Window step, Totals totals, LoadAccount account) {
+    private int forOverdue(ThroughputWindow step, Totals totals, LoadAccount account) {
         int serving = account.calls().states().serving(totals.replicas());
         double messageSeconds = step.turn();
         boolean areLonger = messageSeconds > LONGER * actor.seconds();

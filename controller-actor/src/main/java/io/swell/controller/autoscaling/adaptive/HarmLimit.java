@@ -1,8 +1,8 @@
 package io.swell.controller.autoscaling.adaptive;
 
 import io.swell.controller.load.throughput.FailureAlarm;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.load.throughput.Trial;
-import io.swell.controller.load.throughput.Window;
 
 /**
  * Finds the most actors that may be busy at a time, if more make messages fail, or get less done in all. A partner that refuses calls
@@ -78,10 +78,10 @@ final class HarmLimit {
     /** The most actors that were busy without a failure, and the time without one that may raise that number. */
     private int proven;
 
-    private Window flawless = Window.EMPTY;
+    private ThroughputWindow flawless = ThroughputWindow.EMPTY;
 
     /** The time in which messages have waited without a break, and the most that did. */
-    private Window backlog = Window.EMPTY;
+    private ThroughputWindow backlog = ThroughputWindow.EMPTY;
 
     private int mostQueued;
 
@@ -92,12 +92,12 @@ final class HarmLimit {
     private double triedSeconds;
 
     /** Takes in the step up to a report, in which a message arrives when it goes to an actor. */
-    void observe(Window step, Situation at) {
+    void observe(ThroughputWindow step, Situation at) {
         // Some messages may wait in stashes.
         boolean isFull = (at.queued > 0 || at.busy > trial.limit()) && at.running >= trial.limit();
         triedSeconds +=
                 isFull || trial.phase() == Trial.Phase.FEWER || trial.limit() == Trial.NONE ? step.seconds() : 0;
-        backlog = at.queued > 0 && !trial.isTrying() ? backlog.plus(step) : Window.EMPTY;
+        backlog = at.queued > 0 && !trial.isTrying() ? backlog.plus(step) : ThroughputWindow.EMPTY;
         mostQueued = backlog.seconds() == 0 ? 0 : Math.max(mostQueued, at.queued);
         if (trial.add(step, true)) {
             boolean fails =
@@ -110,12 +110,12 @@ final class HarmLimit {
         }
     }
 
-    private void watch(Window step, Situation at, boolean isFull, boolean fails) {
+    private void watch(ThroughputWindow step, Situation at, boolean isFull, boolean fails) {
         int allowed = Math.min(at.running, trial.limit());
-        flawless = step.failures() > 0 ? Window.EMPTY : flawless.plus(step);
+        flawless = step.failures() > 0 ? ThroughputWindow.EMPTY : flawless.plus(step);
         if (flawless.hasTurnedOver(1)) {
             proven = Math.max(proven, Math.min(allowed, (int) Math.round(flawless.atOnce())));
-            flawless = Window.EMPTY;
+            flawless = ThroughputWindow.EMPTY;
         }
 
         boolean isOverload = backlog.seconds() >= LASTING_SECONDS && at.queued + allowed >= mostQueued;
@@ -136,12 +136,12 @@ final class HarmLimit {
             if (isOverload && !isLimitedByFailures && backlog.atOnce() > allowed - 1 && backlog.turn() > longer) {
                 cut(Harm.SLOWNESS, backlog, allowed);
             }
-            backlog = Window.EMPTY;
+            backlog = ThroughputWindow.EMPTY;
         }
     }
 
     /** Failures first take away only the actors beyond those that have worked well, so that an outage costs nothing. */
-    private void cut(Harm found, Window evidence, int busy) {
+    private void cut(Harm found, ThroughputWindow evidence, int busy) {
         harm = found;
         int fewer = Math.max(busy / 2, harm == Harm.FAILURES ? proven : 0);
         if (fewer == 0) {
@@ -154,7 +154,7 @@ final class HarmLimit {
     }
 
     /** Tells an outage from a partner that takes fewer calls now. Either shows only once the messages from before have ended. */
-    private void judgeFailuresOfProven(Window cut, double usualSeconds) {
+    private void judgeFailuresOfProven(ThroughputWindow cut, double usualSeconds) {
         if (triedSeconds < Math.max(LATEST_REPORT_SECONDS, 2 * usualSeconds)) {
             trial.measureAfter(0);
         } else if (cut.answers() > 0) {
@@ -167,7 +167,7 @@ final class HarmLimit {
     }
 
     /** Failures despite a limit show that it may stem from outages too. */
-    private void takeAsUsual(Window evidence) {
+    private void takeAsUsual(ThroughputWindow evidence) {
         if (harm == Harm.FAILURES) {
             alarm.accept((double) evidence.failures(), tried(evidence));
             trial.hold(Trial.NONE);
@@ -177,7 +177,7 @@ final class HarmLimit {
         }
     }
 
-    private void judgeCut(Window cut, Window before, boolean fails, Situation at) {
+    private void judgeCut(ThroughputWindow cut, ThroughputWindow before, boolean fails, Situation at) {
         // A refusal frees its actor at once, so refusals stay the majority until the limit is nearly right.
         boolean isRefused = triedSeconds < LONGEST_SEARCH_SECONDS && failedShare(cut) > 0.5;
         boolean helps = harm == Harm.FAILURES
@@ -207,13 +207,13 @@ final class HarmLimit {
         }
     }
 
-    private void tryMore(int actors, Window before) {
+    private void tryMore(int actors, ThroughputWindow before) {
         triedSeconds = 0;
         trial.tryMore(actors, before, 0);
     }
 
     /** Without a limit a try holds nothing back, so it may as well last. */
-    private void judgeMore(Window more, Window before, boolean fails) {
+    private void judgeMore(ThroughputWindow more, ThroughputWindow before, boolean fails) {
         int tried = trial.limit();
         boolean isSlower = harm == Harm.SLOWNESS
                 && oldNumber == 0
@@ -239,16 +239,16 @@ final class HarmLimit {
     }
 
     /** The messages that failures are compared with. Failures often end far sooner than successes, so the open messages count too. */
-    private static double tried(Window time) {
+    private static double tried(ThroughputWindow time) {
         return (double) Math.max(time.arrivals(), time.failures());
     }
 
-    private static double failedShare(Window time) {
+    private static double failedShare(ThroughputWindow time) {
         return (double) time.failures() / Math.max(1, tried(time));
     }
 
     /** Whether one share of failures is above the other by more than three standard errors. */
-    private static boolean failsMore(Window one, Window other) {
+    private static boolean failsMore(ThroughputWindow one, ThroughputWindow other) {
         double common = failedShare(one.plus(other));
         double variance = common * (1 - common) * (1 / Math.max(1, tried(one)) + 1 / Math.max(1, tried(other)));
         return failedShare(one) - failedShare(other) > ActorSizing.DEVIATIONS * Math.sqrt(variance);

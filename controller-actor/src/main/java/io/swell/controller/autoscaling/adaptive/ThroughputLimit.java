@@ -1,7 +1,7 @@
 package io.swell.controller.autoscaling.adaptive;
 
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.load.throughput.Trial;
-import io.swell.controller.load.throughput.Window;
 
 /**
  * Stops the growth of actors when their throughput does not rise, as behind a full or stalled database. The limit is three times the
@@ -27,10 +27,10 @@ public final class ThroughputLimit {
     /** It is forgotten once the limit has not been reached for a pause. */
     private final Trial trial = new Trial(30, 30);
 
-    private Window ofTime = Window.EMPTY;
-    private Window ofRate = Window.EMPTY;
+    private ThroughputWindow ofTime = ThroughputWindow.EMPTY;
+    private ThroughputWindow ofRate = ThroughputWindow.EMPTY;
 
-    private Window sinceReached = Window.EMPTY;
+    private ThroughputWindow sinceReached = ThroughputWindow.EMPTY;
 
     /** Actors at the latest report, and the most during {@link #ofTime}. */
     private int busy;
@@ -50,17 +50,17 @@ public final class ThroughputLimit {
      * @param wanted actors that the open messages have needed in this step
      * @param failingShare of the messages that fail with any number of actors
      */
-    void observe(Window step, int busyNow, int wanted, double failingShare) {
+    void observe(ThroughputWindow step, int busyNow, int wanted, double failingShare) {
         busy = busyNow;
         usualFailures = failingShare;
         boolean wasReached = wanted > Math.max(LEAST, provenActors());
         ofRate = ofRate.plus(step);
         if (ofRate.seconds() >= Math.max(SHORTEST_SAMPLE_SECONDS, messageSeconds())) {
             rate = done(ofRate) / ofRate.seconds();
-            ofRate = Window.EMPTY;
+            ofRate = ThroughputWindow.EMPTY;
         }
         followTime(step);
-        sinceReached = wasReached ? sinceReached.plus(step) : Window.EMPTY;
+        sinceReached = wasReached ? sinceReached.plus(step) : ThroughputWindow.EMPTY;
         if (trial.add(step, wasReached)) {
             considerTry(trial.measured());
         } else if (trial.isDue()) {
@@ -71,13 +71,13 @@ public final class ThroughputLimit {
     }
 
     /** The messages that count as throughput: the successes, and those that would fail anyway, such as invalid ones. */
-    private double done(Window sample) {
+    private double done(ThroughputWindow sample) {
         return (double) sample.answers()
                 + Math.min((double) sample.failures(), usualFailures * (double) sample.ended());
     }
 
     /** A longer time counts only with few busy actors, or it would follow the queue at a full database. */
-    private void followTime(Window step) {
+    private void followTime(ThroughputWindow step) {
         mostBusy = ofTime.seconds() == 0 ? busy : Math.max(mostBusy, busy);
         ofTime = ofTime.plus(step);
         if (ofTime.ended() >= (isMeasured() ? 4L * Math.max(FEWEST_ENDS, mostBusy) : FEWEST_ENDS)) {
@@ -87,12 +87,12 @@ public final class ThroughputLimit {
                 trial.hold(mostBusy);
             }
             usualSeconds = areFew || !isMeasured() ? ofTime.turn() : Math.min(usualSeconds, ofTime.turn());
-            ofTime = Window.EMPTY;
+            ofTime = ThroughputWindow.EMPTY;
         }
     }
 
     /** Longer messages look like a bottleneck too. The actors of a try stay, so it is repeated only once the throughput has halved. */
-    private void considerTry(Window reached) {
+    private void considerTry(ThroughputWindow reached) {
         if (reached.seconds() >= 1 && reached.ended() >= Math.max(FEWEST_ENDS, busy)) {
             if (trial.phase() == Trial.Phase.OPEN || reached.fellBelow(0.5, trial.before())) {
                 usualSeconds = Math.max(usualSeconds, TRIAL_GAIN / GAIN * reached.turn());

@@ -3,8 +3,8 @@ package io.swell.controller.load.account;
 import io.swell.controller.load.slots.Silence;
 import io.swell.controller.load.slots.Step;
 import io.swell.controller.load.slots.UsualTime;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.load.throughput.Totals;
-import io.swell.controller.load.throughput.Window;
 
 /**
  * Follows a time in which a deployment answers nothing, as when a partner hangs or connections have leaked. The calls that pile up are no
@@ -26,7 +26,7 @@ final class Stall {
     private boolean hadLongQueue;
 
     /** The time since then, or since answers have returned. */
-    private Window held = Window.EMPTY;
+    private ThroughputWindow held = ThroughputWindow.EMPTY;
 
     private double usualOngoing;
     private int replicasBefore;
@@ -45,7 +45,7 @@ final class Stall {
      * @param usualSeconds of a call; infinite if calls may take any time
      */
     void watch(Step step, int slots, double usualSeconds) {
-        Window window = step.window();
+        ThroughputWindow window = step.window();
         if (window.answers() > 0 && !isPossible()) {
             // The usual case stores no reference, for the reason that KeptTotals gives.
             usual.add(window);
@@ -86,7 +86,7 @@ final class Stall {
         }
         if (pile == 0) {
             pile = Math.max(1, excess);
-            held = Window.EMPTY;
+            held = ThroughputWindow.EMPTY;
         }
         silence.end();
         // Slots and connections need a moment to return. A new replica that leaks too answers once with each
@@ -99,7 +99,7 @@ final class Stall {
     }
 
     private void end(Step step, boolean wasWork) {
-        Window window = step.window();
+        ThroughputWindow window = step.window();
         if (wasWork) {
             if (isOn) {
                 usual.forgetRecent();
@@ -110,13 +110,13 @@ final class Stall {
             noteHealthy(window);
         }
         silence.end();
-        held = Window.EMPTY;
+        held = ThroughputWindow.EMPTY;
         isOn = false;
         hasLastedWithQueue = false;
         pile = 0;
     }
 
-    private void noteHealthy(Window window) {
+    private void noteHealthy(ThroughputWindow window) {
         // The last step with answers may contain the beginning of a stall.
         usualOngoing = Math.min(healthyOngoing, window.ongoing());
         healthyOngoing = window.ongoing();

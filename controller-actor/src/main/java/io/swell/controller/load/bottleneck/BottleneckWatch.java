@@ -1,9 +1,9 @@
 package io.swell.controller.load.bottleneck;
 
 import io.swell.controller.load.slots.UsualTime;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.load.throughput.Totals;
 import io.swell.controller.load.throughput.Trial;
-import io.swell.controller.load.throughput.Window;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +67,7 @@ public final class BottleneckWatch {
         }
         windowMicros = now.atMicros();
         // The earlier of two windows is from before a change of replicas.
-        Window latest = Window.sum(windows.newest(closed));
+        ThroughputWindow latest = ThroughputWindow.sum(windows.newest(closed));
         if (experiment != null) {
             experiment.watch(latest, now.replicas());
             follow(experiment);
@@ -81,7 +81,7 @@ public final class BottleneckWatch {
     }
 
     /** The first try is that of the policy, which adds replicas by itself. */
-    private void test(Window latest, int replicas) {
+    private void test(ThroughputWindow latest, int replicas) {
         doubt.add(latest, true);
         if (finding == null) {
             doubt.lift();
@@ -105,23 +105,24 @@ public final class BottleneckWatch {
 
     /** Whether replicas were added while the deployment was at its limit already, and the calls that they let in brought no throughput. */
     private boolean haveReplicasFailed(Finding found) {
-        Window before = windows.beforeGrowth((1 + Evidence.REACH) * found.more().seconds())
+        ThroughputWindow before = windows.beforeGrowth(
+                        (1 + Evidence.REACH) * found.more().seconds())
                 .filter(window -> window.isSaturated()
                         || window.work() > Finding.LEAST_RISE * found.fewer().work())
                 .filter(window ->
                         window.atOnce() * Finding.LEAST_RISE <= found.more().atOnce())
-                .reduce(Window.EMPTY, Window::plus);
+                .reduce(ThroughputWindow.EMPTY, ThroughputWindow::plus);
         return before.answers() >= Evidence.LEAST_ANSWERS && new Finding(before, found.more()).isLikely();
     }
 
-    private boolean hasRisen(Window present) {
+    private boolean hasRisen(ThroughputWindow present) {
         return present.answers() > 0
                 && present.atOnce() >= LEAST_RISE * doubt.before().atOnce();
     }
 
     /** The finding with the present numbers; null if it is no longer true. */
     private @Nullable Finding checked(Finding earlier) {
-        Window present = windows.recent();
+        ThroughputWindow present = windows.recent();
         if (present.answers() == 0) {
             return present.atOnce() > earlier.fewer().atOnce() ? earlier : null;
         }
@@ -138,8 +139,9 @@ public final class BottleneckWatch {
         return isStillFull ? earlier : null;
     }
 
-    private void considerExperiment(Window latest, int slots, Terms terms) {
-        Window present = Window.sum(windows.newest(UsualTime.RECENT_SECONDS, Experiment.STEP_ANSWERS));
+    private void considerExperiment(ThroughputWindow latest, int slots, Terms terms) {
+        ThroughputWindow present =
+                ThroughputWindow.sum(windows.newest(UsualTime.RECENT_SECONDS, Experiment.STEP_ANSWERS));
         boolean isWorthIt = present.answers() > 0 && (finding != null || suspicion.arises(present, latest));
         if (isWorthIt && Experiment.firstCut(present, slots) >= terms.leastReplicas()) {
             double knee = finding == null ? present.atOnce() : finding.knee();
@@ -214,8 +216,8 @@ public final class BottleneckWatch {
     }
 
     /** The last 20 s or more; empty if no request ran in them, or they are long ago. */
-    public Optional<Window> recent(long nowMicros) {
-        Window recent = windows.recent();
+    public Optional<ThroughputWindow> recent(long nowMicros) {
+        ThroughputWindow recent = windows.recent();
         boolean isOld = (nowMicros - windowMicros) / 1e6 > 3 * UsualTime.RECENT_SECONDS;
         return recent.workedSeconds() == 0 || isOld ? Optional.empty() : Optional.of(recent);
     }

@@ -1,7 +1,7 @@
 package io.swell.controller.load.bottleneck;
 
 import io.swell.controller.load.slots.UsualTime;
-import io.swell.controller.load.throughput.Window;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param recent the windows of the present, which is their sum
  * @param earlier the windows before those; both newest first
  */
-record Evidence(Window present, List<Window> recent, List<Window> earlier) {
+record Evidence(ThroughputWindow present, List<ThroughputWindow> recent, List<ThroughputWindow> earlier) {
 
     /** For how many answers a slowdown must last. A pause or a warm-up is mostly shorter. */
     private static final int PRESENT_ANSWERS = 150;
@@ -32,17 +32,17 @@ record Evidence(Window present, List<Window> recent, List<Window> earlier) {
     static final int LEAST_ANSWERS = 10;
 
     static Optional<Finding> in(Windows windows) {
-        List<Window> recent = windows.newest(UsualTime.RECENT_SECONDS, PRESENT_ANSWERS);
-        Window present = Window.sum(recent);
+        List<ThroughputWindow> recent = windows.newest(UsualTime.RECENT_SECONDS, PRESENT_ANSWERS);
+        ThroughputWindow present = ThroughputWindow.sum(recent);
         Evidence all = new Evidence(present, recent, windows.lasting(recent.size(), REACH * present.seconds()));
         return all.afterAddedSlots().or(all::afterMoreLoad).filter(all::lasts);
     }
 
     /** Only the latest time with fewer requests at once counts: an earlier one may have had other requests. */
     private Optional<Finding> afterAddedSlots() {
-        Window fewer = Window.EMPTY;
+        ThroughputWindow fewer = ThroughputWindow.EMPTY;
         for (int age = 0; age < earlier.size(); age++) {
-            Window window = earlier.get(age);
+            ThroughputWindow window = earlier.get(age);
             // Saturation may end before the next report, so the window with the added slots can lack it.
             boolean hasAddedSlots = fewer.seconds() == 0
                     && age + 1 < earlier.size()
@@ -59,9 +59,9 @@ record Evidence(Window present, List<Window> recent, List<Window> earlier) {
     }
 
     private Optional<Finding> afterMoreLoad() {
-        Window fewer = Window.EMPTY;
+        ThroughputWindow fewer = ThroughputWindow.EMPTY;
         for (int age = 0; age < earlier.size(); age++) {
-            Window window = earlier.get(age);
+            ThroughputWindow window = earlier.get(age);
             if (window.atOnce() * Finding.CLEAR_SLOWDOWN > present.atOnce() || window.workedSeconds() == 0) {
                 continue;
             }
@@ -73,11 +73,11 @@ record Evidence(Window present, List<Window> recent, List<Window> earlier) {
         return Optional.empty();
     }
 
-    private boolean isCertain(Window fewer, double leastSlowdown) {
+    private boolean isCertain(ThroughputWindow fewer, double leastSlowdown) {
         return fewer.answers() >= LEAST_ANSWERS && new Finding(fewer, present).isCertain(leastSlowdown);
     }
 
-    private boolean hasMoreLoad(Window fewer) {
+    private boolean hasMoreLoad(ThroughputWindow fewer) {
         double margin = Math.exp(3 * fewer.noise(present));
         boolean moreArrive = present.arrivals() / present.seconds() > 1.2 * margin * fewer.arrivals() / fewer.seconds();
         double unanswered = (double) (present.arrivals() - present.answers());
@@ -85,7 +85,7 @@ record Evidence(Window present, List<Window> recent, List<Window> earlier) {
     }
 
     /** A bottleneck evens out the answers, whereas those to a burst of heavy requests rise and fall with it. */
-    private boolean isFlat(Window fewer, int age) {
+    private boolean isFlat(ThroughputWindow fewer, int age) {
         return earlier.stream().limit(age).noneMatch(window -> window.fellBelow(0.85, fewer))
                 && recent.stream().noneMatch(window -> window.fellBelow(0.85, fewer) || window.differsFrom(present));
     }

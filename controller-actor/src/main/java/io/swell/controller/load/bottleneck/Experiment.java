@@ -2,8 +2,8 @@ package io.swell.controller.load.bottleneck;
 
 import io.swell.controller.load.bottleneck.BottleneckWatch.Terms;
 import io.swell.controller.load.slots.UsualTime;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.load.throughput.Trial;
-import io.swell.controller.load.throughput.Window;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +23,9 @@ final class Experiment {
     private final Terms terms;
 
     /** The time with which answers are compared, and the time since the last comparison. */
-    private Window reference;
+    private ThroughputWindow reference;
 
-    private Window recent = Window.EMPTY;
+    private ThroughputWindow recent = ThroughputWindow.EMPTY;
 
     /** The most replicas that are known to give fewer answers. */
     private int tooFew;
@@ -33,7 +33,7 @@ final class Experiment {
     private @Nullable Finding proof;
 
     /** @param knee requests at once that probably suffice */
-    Experiment(Window present, double knee, int slots, Terms terms) {
+    Experiment(ThroughputWindow present, double knee, int slots, Terms terms) {
         this.slots = slots;
         this.terms = terms;
         this.reference = present;
@@ -41,11 +41,11 @@ final class Experiment {
     }
 
     /** The replicas that leave two thirds of the busy slots: a smaller step would drown in noise. */
-    static int firstCut(Window present, int slots) {
+    static int firstCut(ThroughputWindow present, int slots) {
         return (int) (0.67 * present.atOnce() / slots);
     }
 
-    Window reference() {
+    ThroughputWindow reference() {
         return reference;
     }
 
@@ -56,7 +56,7 @@ final class Experiment {
     }
 
     /** Takes in a window, at whose end so many replicas run. */
-    void watch(Window window, int replicas) {
+    void watch(ThroughputWindow window, int replicas) {
         boolean isChanging = window.hasQueue()
                 && (replicas < Math.min(trial.limit(), trial.held()) || window.atOnce() > 1.1 * trial.limit() * slots);
         if (isChanging) {
@@ -64,22 +64,22 @@ final class Experiment {
             return;
         }
         boolean hasQueueEnded = recent.hasQueue() && !window.hasQueue();
-        recent = trial.isSettled() && !hasQueueEnded ? recent.plus(window) : Window.EMPTY;
+        recent = trial.isSettled() && !hasQueueEnded ? recent.plus(window) : ThroughputWindow.EMPTY;
         trial.add(window, trial.phase() != Trial.Phase.MORE || replicas > trial.held());
         if (trial.phase() == Trial.Phase.FEWER && recent.hasQueue()) {
             judgeFewer(trial.measured());
         } else if (isComplete(recent) || (!recent.hasQueue() && recent.seconds() >= UsualTime.RECENT_SECONDS)) {
             judgeRecent();
-            recent = Window.EMPTY;
+            recent = ThroughputWindow.EMPTY;
         }
     }
 
-    private boolean isComplete(Window step) {
+    private boolean isComplete(ThroughputWindow step) {
         return step.has(Math.max(STEP_SECONDS, terms.pauseMicros() / 1e6), STEP_ANSWERS);
     }
 
     /** A fall ends the step as soon as it is beyond chance, so that a false suspicion costs seconds. */
-    private void judgeFewer(Window fewer) {
+    private void judgeFewer(ThroughputWindow fewer) {
         double tolerated = 1 - Math.max(0.04, 2 * fewer.noise(reference));
         if (fewer.fellBelow(0.9, reference) || (isComplete(fewer) && fewer.rate() < tolerated * reference.rate())) {
             tooFew = trial.limit();

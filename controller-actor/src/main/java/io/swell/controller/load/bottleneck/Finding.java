@@ -1,6 +1,6 @@
 package io.swell.controller.load.bottleneck;
 
-import io.swell.controller.load.throughput.Window;
+import io.swell.controller.load.throughput.ThroughputWindow;
 
 /**
  * The measurements that show a bottleneck: with more concurrency, each request took longer.
@@ -8,7 +8,7 @@ import io.swell.controller.load.throughput.Window;
  * @param fewer a time with fewer requests at once
  * @param more a time with more
  */
-public record Finding(Window fewer, Window more) {
+public record Finding(ThroughputWindow fewer, ThroughputWindow more) {
 
     /** Fewer requests at once, by less than this factor, are no comparison. */
     static final double LEAST_RISE = 1.5;

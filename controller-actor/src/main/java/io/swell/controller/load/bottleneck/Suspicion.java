@@ -1,8 +1,8 @@
 package io.swell.controller.load.bottleneck;
 
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.load.throughput.Totals;
 import io.swell.controller.load.throughput.Trial;
-import io.swell.controller.load.throughput.Window;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,10 +32,10 @@ final class Suspicion {
     private final Trial retries = new Trial(PINNED_SECONDS, Double.POSITIVE_INFINITY);
 
     /** The latest time at which more requests at once still brought more answers; null before the first. */
-    private @Nullable Window healthy;
+    private @Nullable ThroughputWindow healthy;
 
     /** The latest time in which an experiment found no bottleneck; null before the first. */
-    private @Nullable Window cleared;
+    private @Nullable ThroughputWindow cleared;
 
     private double quietSeconds;
     private int steadyOngoing;
@@ -52,7 +52,7 @@ final class Suspicion {
     }
 
     /** @param latest the part of the present that is new */
-    boolean arises(Window present, Window latest) {
+    boolean arises(ThroughputWindow present, ThroughputWindow latest) {
         retries.add(latest, false);
         healthy = healthy == null ? present : healthy;
         boolean gotHeavier = latest.atOnce() >= healthy.atOnce() && latest.fellBelow(0.7, healthy);
@@ -69,7 +69,7 @@ final class Suspicion {
         return quietSeconds == 0 && (standsStill || isSlower);
     }
 
-    private boolean isUntested(Window present) {
+    private boolean isUntested(ThroughputWindow present) {
         return cleared == null
                 || present.atOnce() >= Finding.LEAST_RISE * cleared.atOnce()
                 || present.work() >= Finding.LEAST_RISE * cleared.work();
@@ -80,7 +80,7 @@ final class Suspicion {
      *
      * @param addsReplicas whether it had held replicas back; those that start now may have to warm up
      */
-    void refute(Window time, boolean addsReplicas) {
+    void refute(ThroughputWindow time, boolean addsReplicas) {
         quietSeconds = addsReplicas ? WARM_UP_SECONDS : 0;
         retries.hold(Trial.NONE);
         healthy = time;

@@ -2,15 +2,15 @@ package io.swell.controller.load.bottleneck;
 
 import io.swell.controller.load.slots.UsualTime;
 import io.swell.controller.load.throughput.KeptTotals;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.load.throughput.Totals;
-import io.swell.controller.load.throughput.Window;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Divides a deployment's recent load into the {@link Window}s that bottleneck detection compares. A window ends after some seconds,
+ * Divides a deployment's recent load into the {@link ThroughputWindow}s that bottleneck detection compares. A window ends after some seconds,
  * and when the number of replicas or the saturation changes. It never ends because of the requests at once: long requests raise that
  * number, so windows chosen by it would show a bottleneck in any load.
  */
@@ -21,7 +21,7 @@ final class Windows {
     private static final long LONGEST_MICROS = 30_000_000;
 
     /** Newest first. */
-    private final List<Window> closed = new ArrayList<>(0);
+    private final List<ThroughputWindow> closed = new ArrayList<>(0);
 
     private final KeptTotals latest = new KeptTotals();
     private @Nullable Totals start;
@@ -77,7 +77,7 @@ final class Windows {
     }
 
     private void close(Totals from, Totals to) {
-        closed.add(0, Window.between(from, to, isSaturated));
+        closed.add(0, ThroughputWindow.between(from, to, isSaturated));
         sinceGrowth = Math.min(MOST, sinceGrowth + 1);
         if (closed.size() > MOST) {
             closed.remove(MOST);
@@ -100,13 +100,13 @@ final class Windows {
     }
 
     /** The newest windows. */
-    List<Window> newest(int count) {
+    List<ThroughputWindow> newest(int count) {
         return closed.subList(0, Math.min(count, closed.size()));
     }
 
     /** The newest windows that together have so many seconds and answers; none if all of them do not. */
-    List<Window> newest(double seconds, int answers) {
-        Window sum = Window.EMPTY;
+    List<ThroughputWindow> newest(double seconds, int answers) {
+        ThroughputWindow sum = ThroughputWindow.EMPTY;
         for (int age = 0; age < closed.size(); age++) {
             sum = sum.plus(closed.get(age));
             if (sum.has(seconds, answers)) {
@@ -117,7 +117,7 @@ final class Windows {
     }
 
     /** The windows from an age on that last so long together, or all of them. The newest has the age 0. */
-    List<Window> lasting(int age, double seconds) {
+    List<ThroughputWindow> lasting(int age, double seconds) {
         int end = age;
         for (double sum = 0; end < closed.size() && sum < seconds; end++) {
             sum += closed.get(end).seconds();
@@ -126,12 +126,12 @@ final class Windows {
     }
 
     /** The last 20 s or more. */
-    Window recent() {
-        return Window.sum(lasting(0, UsualTime.RECENT_SECONDS));
+    ThroughputWindow recent() {
+        return ThroughputWindow.sum(lasting(0, UsualTime.RECENT_SECONDS));
     }
 
     /** The windows of so long a time that are from before the latest replicas were added. */
-    Stream<Window> beforeGrowth(double seconds) {
+    Stream<ThroughputWindow> beforeGrowth(double seconds) {
         return lasting(0, seconds).stream().skip(sinceGrowth);
     }
 }

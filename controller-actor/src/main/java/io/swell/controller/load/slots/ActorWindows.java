@@ -1,7 +1,7 @@
 package io.swell.controller.load.slots;
 
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.load.throughput.Totals;
-import io.swell.controller.load.throughput.Window;
 import io.swell.shared.load.Part;
 import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.protocol.hosts.ActorUse.Kind;
@@ -83,7 +83,7 @@ public final class ActorWindows implements Capacity {
      * @param ownShare of the messages' time, in which they wait for no other deployment
      */
     public void measure(Step step, double ownShare) {
-        Window window = step.evenedOut();
+        ThroughputWindow window = step.evenedOut();
         ActorUse actor = calls.actor();
         double ended = (double) (window.answers() + window.failures());
         double mostOpen = step.to().working() + ended;
@@ -128,7 +128,7 @@ public final class ActorWindows implements Capacity {
     }
 
     private void followOverload(Step step, double rate) {
-        Window window = step.window();
+        ThroughputWindow window = step.window();
         // Failures in the queue are not reported apart, but a timeout there ends a good part of the excess.
         boolean timeOut = window.failures() > Math.max(0, window.arrivals() - window.answers()) / 2;
         boolean isOverload = serving > 0 && step.to().queued() > Math.max(LEAST_OVERLOAD, rate) && !timeOut;

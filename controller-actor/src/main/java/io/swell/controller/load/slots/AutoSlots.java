@@ -1,6 +1,6 @@
 package io.swell.controller.load.slots;
 
-import io.swell.controller.load.throughput.Window;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.shared.load.Part;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -53,7 +53,7 @@ public final class AutoSlots implements Capacity {
         if (step.to().replicas() == 0) {
             return;
         }
-        Window window = step.evenedOut();
+        ThroughputWindow window = step.evenedOut();
         int earlier = slots.present();
         slots.keepOnlyCeilings(calls.areUncapped());
         stuckSeconds = step.to().queued() > 0 ? stuckSeconds + window.seconds() : 0;
@@ -71,7 +71,7 @@ public final class AutoSlots implements Capacity {
         slots.interrupt();
     }
 
-    private void fitHosts(Window window) {
+    private void fitHosts(ThroughputWindow window) {
         CallUse use = use();
         heap.observe(use.heap(), window.seconds());
         boolean isCpuKnown = calls.profile().isMature() || use.cpu() > config.cpu() / 4;

@@ -1,6 +1,6 @@
 package io.swell.controller.load.slots;
 
-import io.swell.controller.load.throughput.Window;
+import io.swell.controller.load.throughput.ThroughputWindow;
 
 /** How a deployment's calls have spent their time in about the last 20 s of load: on a CPU, waiting for one, or waiting for anything else. */
 public final class CallProfile {
@@ -18,7 +18,7 @@ public final class CallProfile {
     private double ended;
     private double measuredSeconds;
 
-    void add(Window window, CallUse use) {
+    void add(ThroughputWindow window, CallUse use) {
         if (use.calls() == 0) {
             return;
         }

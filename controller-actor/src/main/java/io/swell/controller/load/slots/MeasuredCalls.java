@@ -1,6 +1,6 @@
 package io.swell.controller.load.slots;
 
-import io.swell.controller.load.throughput.Window;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.shared.load.Part;
 import io.swell.shared.measure.ServerCpu;
 import io.swell.shared.measure.ServerGauge;
@@ -80,7 +80,7 @@ public final class MeasuredCalls {
     }
 
     /** Takes in about a second. Calls that wait for another deployment say as little as cold ones. */
-    public void add(Window window, boolean waitForCallee) {
+    public void add(ThroughputWindow window, boolean waitForCallee) {
         answerRate = window.rate();
         stepSeconds = window.seconds();
         if ((coldShare == 0 && !waitForCallee) || !profile.isMeasured()) {

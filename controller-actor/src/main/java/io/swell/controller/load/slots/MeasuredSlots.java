@@ -2,8 +2,8 @@ package io.swell.controller.load.slots;
 
 import io.swell.controller.load.slots.SlotChange.Verdict;
 import io.swell.controller.load.throughput.FailureAlarm;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.load.throughput.Trial;
-import io.swell.controller.load.throughput.Window;
 import java.nio.ByteBuffer;
 
 /**
@@ -163,7 +163,7 @@ final class MeasuredSlots {
      * @param drainSeconds until the queue is gone at its present pace; infinite if it does not shrink
      * @param mayTry false while times would mislead a trial
      */
-    void watch(Window latest, int replicas, double drainSeconds, boolean mayTry) {
+    void watch(ThroughputWindow latest, int replicas, double drainSeconds, boolean mayTry) {
         double concurrency = latest.atOnce() / replicas;
         // Handles count calls that time out after a long queue as failures too. Fewer slots would make more of those.
         boolean hasLongQueue = latest.hasLongQueue();
@@ -179,7 +179,7 @@ final class MeasuredSlots {
         }
         boolean isSettled = trial.add(latest, concurrency <= MARGIN * present());
         boolean failsInQueue = hasLongQueue || (latest.isSaturated() && !isSlower(latest, MARGIN));
-        Window window = trial.measured();
+        ThroughputWindow window = trial.measured();
         // Full slots cannot wait for many long calls to end.
         boolean isUrgent = window.seconds() >= 5 && (window.isSaturated() || trial.isTrying());
         if ((isSettled || present() > lastWorked())
@@ -193,7 +193,7 @@ final class MeasuredSlots {
     }
 
     /** Raises it by a quarter after each calm pause. Against contention, only calls count that come near it at their usual speed. */
-    private void fadeCeiling(Window latest, double concurrency) {
+    private void fadeCeiling(ThroughputWindow latest, double concurrency) {
         boolean isOfFailures = isCeilingOfFailures();
         boolean isRefuted = isOfFailures || (concurrency > trial.held() / 2.0 && !isSlower(latest, MARGIN));
         calmSeconds += latest.answers() > 0 && !latest.isSaturated() && isRefuted ? latest.seconds() : 0;
@@ -221,12 +221,12 @@ final class MeasuredSlots {
         trial.measureAfter(settlingSeconds(usual.unhinderedSeconds()));
     }
 
-    private boolean isSlower(Window calls, double timesTheUsual) {
+    private boolean isSlower(ThroughputWindow calls, double timesTheUsual) {
         return !(calls.work() < timesTheUsual * usual.unhinderedSeconds());
     }
 
     /** Returns whether calls are overdue, or have been until this window. */
-    private boolean followSilence(Window latest, boolean mayHang) {
+    private boolean followSilence(ThroughputWindow latest, boolean mayHang) {
         boolean wereOverdue = areCallsOverdue();
         silentSeconds = latest.answers() == 0 && (wereOverdue || mayHang) ? silentSeconds + latest.seconds() : 0;
         if (wereOverdue) {
@@ -237,7 +237,7 @@ final class MeasuredSlots {
         return wereOverdue || areCallsOverdue();
     }
 
-    private void onFailures(Window latest) {
+    private void onFailures(ThroughputWindow latest) {
         if (present() > lastWorked()) {
             retreat();
         } else if (latest.answers() > latest.failures()) {
@@ -269,7 +269,7 @@ final class MeasuredSlots {
         return Double.isFinite(callSeconds) ? Math.max(0.5, callSeconds) : 0.5;
     }
 
-    private void judge(Window window, int replicas, double drainSeconds, boolean mayTry) {
+    private void judge(ThroughputWindow window, int replicas, double drainSeconds, boolean mayTry) {
         double concurrency = window.atOnce() / replicas;
         double slowdown = usual.slowdownOf(window);
         double served = concurrency / Math.max(1, slowdown);
@@ -299,7 +299,8 @@ final class MeasuredSlots {
      * The slots are full, and the queue does not go away by itself. A trial has up to four times the slots, or twice as
      * many if calls are slow or a ceiling is known. Where contention is suspected, it has down to half of them.
      */
-    private void chooseTry(Window window, int replicas, boolean isSlow, boolean mayBeContended, double drainSeconds) {
+    private void chooseTry(
+            ThroughputWindow window, int replicas, boolean isSlow, boolean mayBeContended, double drainSeconds) {
         double concurrency = window.atOnce() / replicas;
         boolean hasCeiling = trial.held() != Trial.NONE;
         boolean isFailing = isSlow && window.failures() > window.answers() / 10;
@@ -317,7 +318,7 @@ final class MeasuredSlots {
     }
 
     /** Ends a try, and returns whether its window also describes the slots that follow. */
-    private boolean conclude(Window window, int replicas, boolean mayTry) {
+    private boolean conclude(ThroughputWindow window, int replicas, boolean mayTry) {
         int tried = trial.limit();
         boolean isRaise = trial.phase() == Trial.Phase.MORE;
         SlotChange change = new SlotChange(isRaise, trial.before(), replicasBefore, window, replicas);

@@ -1,7 +1,7 @@
 package io.swell.controller.load.slots;
 
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.load.throughput.Trial;
-import io.swell.controller.load.throughput.Window;
 import io.swell.shared.measure.ServerGauge;
 
 /**
@@ -17,9 +17,9 @@ final class PileUp {
     private final Trial nodes = new Trial(3_600, 3_600);
 
     /** The first period in which the pile grew, and all of them. */
-    private Window first = Window.EMPTY;
+    private ThroughputWindow first = ThroughputWindow.EMPTY;
 
-    private Window growth = Window.EMPTY;
+    private ThroughputWindow growth = ThroughputWindow.EMPTY;
     private int periods;
     private double onPurposeBefore;
     private boolean isGrowing;
@@ -33,12 +33,12 @@ final class PileUp {
      */
     void watch(Step step, boolean isExplained, double usualSeconds, double onPurpose) {
         onPurposeBefore = periods == 0 && nodes.measured().seconds() == 0 ? onPurpose : onPurposeBefore;
-        Window window = step.window();
+        ThroughputWindow window = step.window();
         arrivalRate -= Math.expm1(-window.seconds() / UsualTime.RECENT_SECONDS)
                 * (window.arrivals() / window.seconds() - arrivalRate);
         int replicas = step.to().replicas();
         nodes.add(window, true);
-        Window period = nodes.measured();
+        ThroughputWindow period = nodes.measured();
         if (isExplained || replicas != step.from().replicas() || replicas == 0) {
             nodes.measureAfter(0);
             periods = 0;
@@ -49,7 +49,7 @@ final class PileUp {
         }
     }
 
-    private void judge(Window period, int replicas, double moreOnPurpose) {
+    private void judge(ThroughputWindow period, int replicas, double moreOnPurpose) {
         ratePerNode = Math.max(ratePerNode, (period.answers() - period.chance()) / period.seconds() / replicas);
         first = periods == 0 ? period : first;
         growth = periods == 0 ? period : growth.plus(period);

@@ -1,6 +1,6 @@
 package io.swell.controller.load.slots;
 
-import io.swell.controller.load.throughput.Window;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import java.util.OptionalInt;
 
 /**
@@ -12,8 +12,8 @@ final class ReplicaRemovals {
     private static final double PERIOD_SECONDS = 10;
     private static final int PERIOD_ANSWERS = 100;
 
-    private Window before = Window.EMPTY;
-    private Window period = Window.EMPTY;
+    private ThroughputWindow before = ThroughputWindow.EMPTY;
+    private ThroughputWindow period = ThroughputWindow.EMPTY;
     private int replicasBefore;
     private int replicas;
 
@@ -21,10 +21,10 @@ final class ReplicaRemovals {
     private double earlierCalls;
 
     /** Returns the concurrency of a replica before a removal, once that has turned out to give the full throughput. */
-    OptionalInt observe(Window latest, int replicasNow) {
+    OptionalInt observe(ThroughputWindow latest, int replicasNow) {
         if (replicasNow < replicas) {
             before = replicas < replicasBefore ? before : before.plus(period);
-            period = Window.EMPTY;
+            period = ThroughputWindow.EMPTY;
             earlierCalls = latest.atOnce();
         }
         replicasBefore = replicasNow > replicas ? replicasNow : replicasBefore;
@@ -39,7 +39,7 @@ final class ReplicaRemovals {
                 : OptionalInt.empty();
         before = period;
         replicasBefore = replicas;
-        period = Window.EMPTY;
+        period = ThroughputWindow.EMPTY;
         return enough;
     }
 

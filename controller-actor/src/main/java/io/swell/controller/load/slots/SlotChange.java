@@ -1,6 +1,6 @@
 package io.swell.controller.load.slots;
 
-import io.swell.controller.load.throughput.Window;
+import io.swell.controller.load.throughput.ThroughputWindow;
 
 /**
  * A try of other slots, which shows whether calls wait for each other. Behind a full pool or a lock, the time of a call follows the
@@ -9,7 +9,7 @@ import io.swell.controller.load.throughput.Window;
  * @param before measured with the old slots, which were full
  * @param replicas that ran then
  */
-record SlotChange(boolean isRaise, Window before, int replicas, Window after, int replicasAfter) {
+record SlotChange(boolean isRaise, ThroughputWindow before, int replicas, ThroughputWindow after, int replicasAfter) {
 
     enum Verdict {
         CONTENDED,

@@ -1,30 +1,30 @@
 package io.swell.controller.load.slots;
 
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.load.throughput.Totals;
-import io.swell.controller.load.throughput.Window;
 
 /**
  * About a second of a deployment's load.
  *
  * @param window between the two totals; saturated if the slots were full and calls waited
  */
-public record Step(Totals from, Totals to, Window window) {
+public record Step(Totals from, Totals to, ThroughputWindow window) {
 
     /** For replicas with so many slots. */
     public static Step between(Totals from, Totals to, int slots) {
         boolean isFull = from.queued() > 0 && to.queued() > 0 && to.working() >= 0.8 * slots * to.replicas();
-        return new Step(from, to, Window.between(from, to, isFull));
+        return new Step(from, to, ThroughputWindow.between(from, to, isFull));
     }
 
     /**
      * Handles report only when a call begins or ends, so the time of long calls arrives in lumps, which would look like more calls than
      * slots. While most calls outlast a step, their number at its two ends is the better measure.
      */
-    public Window evenedOut() {
+    public ThroughputWindow evenedOut() {
         if (2 * (window.answers() + window.failures()) >= from.working()) {
             return window;
         }
-        return new Window(
+        return new ThroughputWindow(
                 window.seconds(),
                 window.arrivals(),
                 window.answers(),
@@ -41,7 +41,7 @@ public record Step(Totals from, Totals to, Window window) {
                 : new Step(
                         from,
                         to,
-                        new Window(
+                        new ThroughputWindow(
                                 window.seconds(),
                                 window.arrivals(),
                                 window.answers(),

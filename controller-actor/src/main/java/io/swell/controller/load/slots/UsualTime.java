@@ -1,6 +1,6 @@
 package io.swell.controller.load.slots;
 
-import io.swell.controller.load.throughput.Window;
+import io.swell.controller.load.throughput.ThroughputWindow;
 
 /** How long a deployment's calls usually take at its replicas. Everything that asks whether calls are slow compares with this. */
 public final class UsualTime {
@@ -30,7 +30,7 @@ public final class UsualTime {
     }
 
     /** Takes in a time without a stall. */
-    public void add(Window window) {
+    public void add(ThroughputWindow window) {
         if (ownShare == 0) {
             return;
         }
@@ -50,7 +50,7 @@ public final class UsualTime {
     }
 
     /** How many times as long as unhindered calls those of the window took. Full slots cannot wait for enough answers, so fewer count too. */
-    double slowdownOf(Window window) {
+    double slowdownOf(ThroughputWindow window) {
         lowerToRecent();
         return window.work() / lowest;
     }

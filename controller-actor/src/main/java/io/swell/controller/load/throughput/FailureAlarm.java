@@ -20,7 +20,7 @@ public final class FailureAlarm {
     private double callsWithoutFailure;
     private double excess;
 
-    private Window run = Window.EMPTY;
+    private ThroughputWindow run = ThroughputWindow.EMPTY;
 
     /** Tolerates this share of failures beyond the usual one. */
     public FailureAlarm(double toleratedShare) {
@@ -33,7 +33,7 @@ public final class FailureAlarm {
      * @param calls that the window's failures are a share of
      * @param toleratedFailures beyond the tolerated share, before it rings
      */
-    public boolean rings(Window window, double calls, int toleratedFailures) {
+    public boolean rings(ThroughputWindow window, double calls, int toleratedFailures) {
         if (calls == 0) {
             return false;
         }
@@ -52,7 +52,7 @@ public final class FailureAlarm {
     }
 
     /** The time in which the failures of the last alarm added up. */
-    public Window run() {
+    public ThroughputWindow run() {
         return run;
     }
 

@@ -43,8 +43,8 @@ public final class Trial {
     private int limit = NONE;
     private int held = NONE;
 
-    private Window before = Window.EMPTY;
-    private Window measured = Window.EMPTY;
+    private ThroughputWindow before = ThroughputWindow.EMPTY;
+    private ThroughputWindow measured = ThroughputWindow.EMPTY;
     private double settling;
 
     private double pause;
@@ -74,23 +74,23 @@ public final class Trial {
     }
 
     /** What the latest try is compared with. */
-    public Window before() {
+    public ThroughputWindow before() {
         return before;
     }
 
     /** The windows that have counted since the latest change. */
-    public Window measured() {
+    public ThroughputWindow measured() {
         return measured;
     }
 
     /** Begins a try, which is measured once earlier calls have had so long to end. */
-    public void tryFewer(int number, Window before, double settling) {
+    public void tryFewer(int number, ThroughputWindow before, double settling) {
         this.before = before;
         enter(Phase.FEWER, number, settling);
     }
 
     /** Begins a try, which is measured once the further ones have had so long to take effect. */
-    public void tryMore(int number, Window before, double settling) {
+    public void tryMore(int number, ThroughputWindow before, double settling) {
         this.before = before;
         enter(Phase.MORE, number, settling);
     }
@@ -129,7 +129,7 @@ public final class Trial {
 
     /** Drops what was measured, and goes on after so long. */
     public void measureAfter(double seconds) {
-        measured = Window.EMPTY;
+        measured = ThroughputWindow.EMPTY;
         settling = seconds;
     }
 
@@ -142,7 +142,7 @@ public final class Trial {
      *
      * @param counts false if it says nothing about the present number
      */
-    public boolean add(Window window, boolean counts) {
+    public boolean add(ThroughputWindow window, boolean counts) {
         boolean isMeasured = counts && isSettled();
         measured = isMeasured ? measured.plus(window) : measured;
         settling -= window.seconds();

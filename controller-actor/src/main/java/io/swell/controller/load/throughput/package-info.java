@@ -1,4 +1,4 @@
-/** Internal. The throughput, concurrency and response time of a deployment, from its counters. Read {@code Window} first. */
+/** Internal. The throughput, concurrency and response time of a deployment, from its counters. Read {@code ThroughputWindow} first. */
 @NullMarked
 package io.swell.controller.load.throughput;
 

@@ -6,7 +6,7 @@ import io.swell.controller.load.account.RecentMisses.Counts;
 import io.swell.controller.load.bottleneck.ProcessorUse;
 import io.swell.controller.load.chain.Link;
 import io.swell.controller.load.slots.Slowdown;
-import io.swell.controller.load.throughput.Window;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.status.cure.Findings;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.load.Part;
@@ -31,7 +31,7 @@ import java.util.OptionalInt;
 public record Symptoms(
         DeploymentConfig config,
         Optional<Counts> misses,
-        Optional<Window> recent,
+        Optional<ThroughputWindow> recent,
         Waits waits,
         Slowdown slowdown,
         Optional<Plateau> plateau,
@@ -75,7 +75,7 @@ public record Symptoms(
      *
      * @param usefulReplicas that fill the bottleneck; empty until more have failed to help
      */
-    public record Plateau(Window fewer, Window more, OptionalInt usefulReplicas) {}
+    public record Plateau(ThroughputWindow fewer, ThroughputWindow more, OptionalInt usefulReplicas) {}
 
     /**
      * The nodes of a server.

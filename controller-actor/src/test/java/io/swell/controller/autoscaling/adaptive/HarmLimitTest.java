@@ -3,7 +3,7 @@ package io.swell.controller.autoscaling.adaptive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.swell.controller.load.throughput.Window;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -30,7 +30,7 @@ final class HarmLimitTest {
     private final HarmLimit limit = new HarmLimit();
     private final SplittableRandom random = new SplittableRandom(5);
     private final List<Running> running = new ArrayList<>();
-    private Window step = Window.EMPTY;
+    private ThroughputWindow step = ThroughputWindow.EMPTY;
     private int reportMillis = 50;
     private double usualSeconds = 0.1;
 
@@ -43,8 +43,8 @@ final class HarmLimitTest {
     private long now;
 
     /** @param jobs by the number of jobs that are being done well */
-    private Window play(int seconds, IntFunction<Job> jobs) {
-        Window all = Window.EMPTY;
+    private ThroughputWindow play(int seconds, IntFunction<Job> jobs) {
+        ThroughputWindow all = ThroughputWindow.EMPTY;
         for (long end = now + 1_000L * seconds; now < end; now++) {
             long failed = running.stream()
                     .filter(it -> it.endsAt <= now && it.job.fails)
@@ -59,14 +59,14 @@ final class HarmLimitTest {
                         (int) running.stream().filter(it -> !it.job.fails).count());
                 running.add(new Running(job, now + job.millis));
             }
-            step = step.plus(new Window(
+            step = step.plus(new ThroughputWindow(
                     0.001, running.size() - before, ended - failed, failed, 0, 0.001 * running.size(), false));
             if ((now + 1) % reportMillis == 0) {
 
                 limit.observe(
                         step, new HarmLimit.Situation(queue.applyAsInt(now), running.size(), ACTORS, usualSeconds));
                 all = all.plus(step);
-                step = Window.EMPTY;
+                step = ThroughputWindow.EMPTY;
             }
         }
         return all;
@@ -80,7 +80,7 @@ final class HarmLimitTest {
     @ValueSource(ints = {1, 3, 5, 7, 12, 19})
     void findsWhatAPartnerTakes(int lines) {
         play(10, partner(lines));
-        Window later = play(120, partner(lines));
+        ThroughputWindow later = play(120, partner(lines));
 
         assertThat(later.rate()).isCloseTo(10.0 * lines, withinPercentage(3));
         assertThat((double) later.failures() / (double) later.ended()).isLessThan(0.02);
@@ -90,7 +90,8 @@ final class HarmLimitTest {
     @CsvSource({"100, 5", "400, 5", "900, 5", "900, 1"})
     void refusalsBeforeACutHasArrivedAreNoOutage(int millis, int proven) {
         delayMillis = millis;
-        limit.observe(new Window(1, 10, 10, 0, 0, proven, false), new HarmLimit.Situation(0, proven, proven, 0.1));
+        limit.observe(
+                new ThroughputWindow(1, 10, 10, 0, 0, proven, false), new HarmLimit.Situation(0, proven, proven, 0.1));
         queue = time -> 100_000 - (int) time / 20;
         play(30, partner(5));
 
@@ -116,7 +117,8 @@ final class HarmLimitTest {
     @ParameterizedTest
     @CsvSource({"0.02, 100", "0.1, 100", "0.3, 100", "0.7, 100", "0.3, 5000"})
     void invalidMessagesCostHardlyAnyThroughput(double share, int millis) {
-        Window all = play(600, open -> random.nextDouble() < share ? new Job(1, true) : new Job(millis, false));
+        ThroughputWindow all =
+                play(600, open -> random.nextDouble() < share ? new Job(1, true) : new Job(millis, false));
 
         assertThat(all.atOnce()).isGreaterThan(0.97 * ACTORS);
     }
@@ -135,7 +137,9 @@ final class HarmLimitTest {
         for (int second = 1; second < 30; second++) {
             boolean isDown = second > 5 && second < 15;
             limit.observe(
-                    isDown ? new Window(1, 5, 0, 5, 0, 0, false) : new Window(1, 4, 4, 0, 0, 0.4, false),
+                    isDown
+                            ? new ThroughputWindow(1, 5, 0, 5, 0, 0, false)
+                            : new ThroughputWindow(1, 4, 4, 0, 0, 0.4, false),
                     new HarmLimit.Situation(0, isDown ? 0 : 1, ACTORS, 0.1));
 
             assertThat(limit.actors()).isEqualTo(Integer.MAX_VALUE);
@@ -178,7 +182,7 @@ final class HarmLimitTest {
     void aLimitOfAnEarlierHourIsTriedAgain() {
         queue = millis -> 100_000 - (int) millis / 20;
         play(10, partner(5));
-        limit.observe(new Window(3_600, 0, 0, 0, 0, 0, false), new HarmLimit.Situation(0, 0, ACTORS, 0.1));
+        limit.observe(new ThroughputWindow(3_600, 0, 0, 0, 0, 0, false), new HarmLimit.Situation(0, 0, ACTORS, 0.1));
         play(2, partner(ACTORS));
 
         assertThat(limit.actors()).isEqualTo(Integer.MAX_VALUE);

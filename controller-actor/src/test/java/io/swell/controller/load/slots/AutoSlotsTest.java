@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
 import io.swell.controller.load.account.LoadAccount;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.load.throughput.Totals;
-import io.swell.controller.load.throughput.Window;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.ArrayList;
@@ -205,7 +205,7 @@ class AutoSlotsTest {
         rule.adopt(9);
         rule.fitPool(9);
         for (int second = 0; second < 60 && !rule.isOnTrial(); second++) {
-            rule.watch(new Window(1, 45, 45, 0, 300, 9, true), 1, Double.POSITIVE_INFINITY, true);
+            rule.watch(new ThroughputWindow(1, 45, 45, 0, 300, 9, true), 1, Double.POSITIVE_INFINITY, true);
         }
 
         rule.fitPool(7);

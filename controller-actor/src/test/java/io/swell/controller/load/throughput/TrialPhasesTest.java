@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class TrialPhasesTest {
 
-    private static final Window SECOND = new Window(1, 10, 10, 0, 0, 1, false);
+    private static final ThroughputWindow SECOND = new ThroughputWindow(1, 10, 10, 0, 0, 1, false);
 
     private final Trial trial = new Trial(10, 200);
 

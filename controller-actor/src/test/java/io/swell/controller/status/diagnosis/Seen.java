@@ -3,7 +3,7 @@ package io.swell.controller.status.diagnosis;
 import io.swell.controller.load.account.RecentMisses.Counts;
 import io.swell.controller.load.bottleneck.ProcessorUse;
 import io.swell.controller.load.slots.Slowdown;
-import io.swell.controller.load.throughput.Window;
+import io.swell.controller.load.throughput.ThroughputWindow;
 import io.swell.controller.status.cure.Findings;
 import io.swell.controller.status.cure.Peak;
 import io.swell.controller.status.cure.Remedy;
@@ -36,8 +36,8 @@ public final class Seen {
     public List<Peak> ofLastDay = List.of();
 
     /** Of 20 s. */
-    public static Window window(int rate, int atOnce) {
-        return new Window(20, 20L * rate, 20L * rate, 0, 0, 20.0 * atOnce, false);
+    public static ThroughputWindow window(int rate, int atOnce) {
+        return new ThroughputWindow(20, 20L * rate, 20L * rate, 0, 0, 20.0 * atOnce, false);
     }
 
     public static Optional<Symptoms.Plateau> flat(OptionalInt usefulReplicas) {

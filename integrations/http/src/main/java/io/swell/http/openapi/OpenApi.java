@@ -40,7 +40,7 @@ public final class OpenApi {
     public CompletionStage<String> document(CompletionStage<SortedMap<String, OutsideCalls>> served) {
         return served.thenComposeAsync(this::describe, executor)
                 .thenApply(described ->
-                        Document.of(described, needsToken, passedHeaders).toPrettyString());
+                        OpenApiDocument.of(described, needsToken, passedHeaders).toPrettyString());
     }
 
     /** The HTML of the page. Its commands begin with this URL, which has no path. */

@@ -46,7 +46,7 @@ public final class Apply {
     private final PrintStream out;
 
     private final ApplyPools pools;
-    private final List<Step> steps = new ArrayList<>();
+    private final List<ApplyStep> steps = new ArrayList<>();
     private final Set<String> tried = new HashSet<>();
     /** By deployment of the file, the version that has its configuration. */
     private final Map<String, Long> versions = new TreeMap<>();
@@ -92,7 +92,7 @@ public final class Apply {
     public void preview(Optional<Replay> load, boolean lastHour, PrintStream answers)
             throws NotDone, JsonProcessingException {
         for (DeploymentConfig deployment : request.deployments()) {
-            Step step = judge(deployment.id().name(), "PUT", DeploymentText.of(deployment), answers);
+            ApplyStep step = judge(deployment.id().name(), "PUT", DeploymentText.of(deployment), answers);
             steps.add(step);
             versions.put(step.deployment(), step.judged().version());
             if (step.judged().outcome().equals(ChangeView.CHANGED)) {
@@ -117,7 +117,7 @@ public final class Apply {
     /** Each change fits alone, as its dry run found; those of a file must fit together. */
     private void requireStorage() throws NotDone {
         Map<Integer, Integer> added = new HashMap<>();
-        for (Step step : steps) {
+        for (ApplyStep step : steps) {
             Storage storage = step.judged().storage();
             if (step.isChange() && storage != null) {
                 int sum = added.merge(storage.map(), storage.added(), Integer::sum);
@@ -173,10 +173,10 @@ public final class Apply {
         out.println("    " + line);
     }
 
-    private Step judge(String deployment, String method, String body, PrintStream answers)
+    private ApplyStep judge(String deployment, String method, String body, PrintStream answers)
             throws NotDone, JsonProcessingException {
         ChangeView judged = send(deployment, method, DRY_RUN + (body.isEmpty() ? "" : canary()), body, answers);
-        Step step = new Step(deployment, method, body, judged);
+        ApplyStep step = new ApplyStep(deployment, method, body, judged);
         if (step.isChange()) {
             ApplyText.of(judged).forEach(out::println);
         }
@@ -189,7 +189,7 @@ public final class Apply {
             throw new NotDone("nothing was changed, since no change could be replayed; apply without --replay");
         }
         MadeSteps done = new MadeSteps(node);
-        for (Step step : steps) {
+        for (ApplyStep step : steps) {
             if (!step.isChange()) {
                 continue;
             }
@@ -218,7 +218,7 @@ public final class Apply {
                 .orElse("");
     }
 
-    private String canary(Step step) {
+    private String canary(ApplyStep step) {
         if (request.canary().isEmpty() || !step.judged().replacesReplicas()) {
             return "";
         }

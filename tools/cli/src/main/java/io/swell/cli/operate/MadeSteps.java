@@ -36,7 +36,7 @@ final class MadeSteps {
         this.node = node;
     }
 
-    void add(Step step, long version) {
+    void add(ApplyStep step, long version) {
         made.push(new Made(
                 step.deployment(), path(step), "version", version, step.judged().present()));
     }
@@ -55,7 +55,7 @@ final class MadeSteps {
      * @param failed the last change. It may have been made nevertheless, if only its answer was lost
      * @return what is in force now, in a sentence
      */
-    String takeBack(Step failed) throws JsonProcessingException {
+    String takeBack(ApplyStep failed) throws JsonProcessingException {
         try {
             addIfMade(failed);
         } catch (NotDone _) {
@@ -86,7 +86,7 @@ final class MadeSteps {
         return "nothing was changed in the end; these have their former configurations again: " + names + unknown;
     }
 
-    private void addIfMade(Step failed) throws NotDone, JsonProcessingException {
+    private void addIfMade(ApplyStep failed) throws NotDone, JsonProcessingException {
         long version =
                 NodeAnswers.read(node.send("GET", "/deployments", ""), DeploymentsView.class).deployments().stream()
                         .filter(each -> each.name().equals(failed.deployment()))
@@ -111,7 +111,7 @@ final class MadeSteps {
                 change.before());
     }
 
-    private static String path(Step step) {
+    private static String path(ApplyStep step) {
         return "/deployments/" + step.deployment();
     }
 

@@ -29,13 +29,13 @@ final class ActiveDocuments {
     private final Map<String, String> variables;
 
     /** Empty in the first pass, which finds them. */
-    private final Optional<Profiles> profiles;
+    private final Optional<ActiveProfiles> profiles;
 
     private final Set<Path> seen = new HashSet<>();
     private final List<Document> documents = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
-    private ActiveDocuments(Path given, Map<String, String> variables, Optional<Profiles> profiles) {
+    private ActiveDocuments(Path given, Map<String, String> variables, Optional<ActiveProfiles> profiles) {
         this.given = given;
         this.variables = variables;
         this.profiles = profiles;
@@ -52,8 +52,8 @@ final class ActiveDocuments {
         }
         ActiveDocuments plain = new ActiveDocuments(file, variables, Optional.empty());
         plain.addWithProfiles(files, "");
-        Profiles profiles =
-                Profiles.of(plain.placeholders(), Optional.ofNullable(usual.matches() ? usual.group(1) : null));
+        ActiveProfiles profiles =
+                ActiveProfiles.of(plain.placeholders(), Optional.ofNullable(usual.matches() ? usual.group(1) : null));
         ActiveDocuments all = new ActiveDocuments(file, variables, Optional.of(profiles));
         all.addWithProfiles(files, "");
         return all;
@@ -76,7 +76,7 @@ final class ActiveDocuments {
     /** @param ending gives the format of files whose names do not; otherwise empty */
     private void addWithProfiles(List<Path> files, String ending) {
         files.forEach(file -> add(file, ending));
-        for (String profile : profiles.map(Profiles::names).orElse(Set.of())) {
+        for (String profile : profiles.map(ActiveProfiles::names).orElse(Set.of())) {
             for (Path file : files) {
                 String name = String.valueOf(file.getFileName())
                         .replaceFirst("(\\.\\w+)?$", "-" + Matcher.quoteReplacement(profile) + "$0");
@@ -102,9 +102,11 @@ final class ActiveDocuments {
     private boolean isActive(Placeholders own) {
         if (!own.written("spring.profiles").isEmpty()) {
             throw BadInput.of(
-                    "spring.profiles", "must be written as " + Profiles.CONDITION, own.written("spring.profiles"));
+                    "spring.profiles",
+                    "must be written as " + ActiveProfiles.CONDITION,
+                    own.written("spring.profiles"));
         }
-        List<String> expressions = own.list(Profiles.CONDITION);
+        List<String> expressions = own.list(ActiveProfiles.CONDITION);
         String platform = own.written("spring.config.activate.on-cloud-platform");
         String detected = variables.containsKey("KUBERNETES_SERVICE_HOST") ? "kubernetes" : "none";
         return (expressions.isEmpty()

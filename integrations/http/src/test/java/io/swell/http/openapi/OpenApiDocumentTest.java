@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class DocumentTest {
+class OpenApiDocumentTest {
 
     @Test
     void twoVersionsOfAClassStayApart() {
-        JsonNode document = Document.of(
+        JsonNode document = OpenApiDocument.of(
                 new TreeMap<>(Map.of("a", taking("x.Item", "string"), "b-2", taking("x.Item", "integer"))),
                 false,
                 List.of());
@@ -28,7 +28,7 @@ class DocumentTest {
 
     @Test
     void namesAreAsciiAndDifferInMoreThanCase() {
-        JsonNode document = Document.of(
+        JsonNode document = OpenApiDocument.of(
                 new TreeMap<>(Map.of(
                         "a", taking("x.Url", "string"),
                         "b", taking("x.URL", "integer"),
@@ -44,7 +44,7 @@ class DocumentTest {
 
     @Test
     void aServerWithTokensAsksForOneInAllOperations() {
-        JsonNode document = Document.of(new TreeMap<>(), true, List.of());
+        JsonNode document = OpenApiDocument.of(new TreeMap<>(), true, List.of());
 
         assertThat(document.path("security")).hasToString("[{\"token\":[]}]");
         assertThat(document.at("/components/securitySchemes/token/scheme").asText())

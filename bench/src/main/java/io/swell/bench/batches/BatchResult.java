@@ -8,7 +8,7 @@ import java.util.List;
  * @param ends of each job that was sent; not a number for a lost one
  * @param nodes of the pool
  */
-record Run(List<Double> ends, List<Node> nodes) {
+record BatchResult(List<Double> ends, List<Node> nodes) {
 
     /**
      * A node is paid from its order until its process has ended.
@@ -19,7 +19,7 @@ record Run(List<Double> ends, List<Node> nodes) {
 
         /** Of a fleet that is watched until the horizon. */
         static Node watched(double ordered, double ended) {
-            return new Node(ordered, Math.min(ended, Batch.HORIZON_SECONDS), ended > Batch.HORIZON_SECONDS);
+            return new Node(ordered, Math.min(ended, BenchBatch.HORIZON_SECONDS), ended > BenchBatch.HORIZON_SECONDS);
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Sends jobs through a router for each deployment, and notes which actors answer. For one thread. */
-final class Jobs {
+final class RoutedJobs {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
@@ -24,7 +24,7 @@ final class Jobs {
     private final Map<String, Set<String>> answering = new HashMap<>();
     private final List<CompletableFuture<Boolean>> open = new ArrayList<>();
 
-    Jobs(Swell swell) {
+    RoutedJobs(Swell swell) {
         this.swell = swell;
     }
 

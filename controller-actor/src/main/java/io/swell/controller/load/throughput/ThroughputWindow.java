@@ -9,7 +9,7 @@ import java.util.List;
  * @param waitedSeconds of all requests together, as is {@code workedSeconds}
  * @param isSaturated whether many requests waited all the time
  */
-public record Window(
+public record ThroughputWindow(
         double seconds,
         long arrivals,
         long answers,
@@ -18,10 +18,10 @@ public record Window(
         double workedSeconds,
         boolean isSaturated) {
 
-    public static final Window EMPTY = new Window(0, 0, 0, 0, 0, 0, true);
+    public static final ThroughputWindow EMPTY = new ThroughputWindow(0, 0, 0, 0, 0, 0, true);
 
-    public static Window between(Totals from, Totals to, boolean isSaturated) {
-        return new Window(
+    public static ThroughputWindow between(Totals from, Totals to, boolean isSaturated) {
+        return new ThroughputWindow(
                 (to.atMicros() - from.atMicros()) / 1e6,
                 to.arrivals() - from.arrivals(),
                 to.answers() - from.answers(),
@@ -31,8 +31,8 @@ public record Window(
                 isSaturated);
     }
 
-    public Window plus(Window other) {
-        return new Window(
+    public ThroughputWindow plus(ThroughputWindow other) {
+        return new ThroughputWindow(
                 seconds + other.seconds,
                 arrivals + other.arrivals,
                 answers + other.answers,
@@ -42,8 +42,8 @@ public record Window(
                 isSaturated && other.isSaturated);
     }
 
-    public static Window sum(List<Window> windows) {
-        return windows.stream().reduce(EMPTY, Window::plus);
+    public static ThroughputWindow sum(List<ThroughputWindow> windows) {
+        return windows.stream().reduce(EMPTY, ThroughputWindow::plus);
     }
 
     public long ended() {
@@ -110,23 +110,23 @@ public record Window(
     }
 
     /** The relative standard error of a ratio of both windows' rates, if answers come at random. */
-    public double noise(Window other) {
+    public double noise(ThroughputWindow other) {
         return Math.sqrt(1.0 / Math.max(1, answers) + 1.0 / Math.max(1, other.answers));
     }
 
     /** Whether throughput has followed the rise of concurrency since the other window, and not by chance. */
-    public boolean gainedOver(Window other) {
+    public boolean gainedOver(ThroughputWindow other) {
         double possible = Math.max(1.1, atOnce() / other.atOnce());
         return rate() >= Math.max(Math.sqrt(possible), 1 + 2.5 * noise(other)) * other.rate();
     }
 
     /** Whether one of the two rates is lower than the other by a fifth, and not by chance. */
-    public boolean differsFrom(Window other) {
+    public boolean differsFrom(ThroughputWindow other) {
         return fellBelow(0.8, other) || other.fellBelow(0.8, this);
     }
 
     /** Whether it has fewer than a share of the answers that the other's rate gives in its time, and not by chance. */
-    public boolean fellBelow(double share, Window other) {
+    public boolean fellBelow(double share, ThroughputWindow other) {
         double expected = other.rate() * seconds;
         double variance = expected * (1 + seconds / other.seconds);
         return answers < Math.min(share * expected, expected - 3 * Math.sqrt(variance));

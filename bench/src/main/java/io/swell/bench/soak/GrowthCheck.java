@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  * Finds nodes whose heap, threads or open files keep growing. It compares the lowest sample of the second third of the run with that of
  * the last third. The first third loads classes and fills pools, and the lowest sample leaves out what the load of a moment needs.
  */
-final class Growth {
+final class GrowthCheck {
 
     /**
      * Shown, but not judged. Tomcat and the soak's own load take a thread for each running request, and keep it for a minute or more. So

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Simulates contenders with the trace of one setting, and checks each run. */
-final class Stage {
+final class Contest {
 
     private static final double HOUR = 3_600;
     private static final double ROUNDING = 1e-9;
@@ -19,7 +19,7 @@ final class Stage {
     private final double hours;
     private final double leastCost;
 
-    Stage(Setting setting, Trace trace) {
+    Contest(Setting setting, Trace trace) {
         this.trace = trace;
         this.slos = setting.slos();
         this.conditions = setting.conditions(trace, slos.getFirst());

@@ -9,7 +9,7 @@ import io.swell.bench.BenchReport;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class GrowthTest {
+class GrowthCheckTest {
 
     @Test
     void passesIfTheThreadsOfReplicasHaveEnded() {
@@ -27,7 +27,7 @@ class GrowthTest {
     }
 
     private static void judge(int underLoad, int atRest) {
-        Growth growth = new Growth();
+        GrowthCheck growth = new GrowthCheck();
         BenchReport report = new BenchReport("soak");
         growth.add(nodeWith(underLoad));
         growth.reportRest(report, nodeWith(atRest));

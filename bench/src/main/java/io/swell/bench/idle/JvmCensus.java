@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
 /** Counts a JVM's actors, threads and heap without asking Swell. */
-final class Census {
+final class JvmCensus {
 
     static final String NAME = "census";
 

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** @param names of the active profiles; a later one takes precedence */
-record Profiles(Set<String> names) {
+record ActiveProfiles(Set<String> names) {
 
     static final String CONDITION = "spring.config.activate.on-profile";
 
@@ -18,8 +18,8 @@ record Profiles(Set<String> names) {
     private static final Pattern STEP = Pattern.compile("![01]|\\([01](?:(?:&[01])*+|(?:\\|[01])*+)\\)");
 
     /** @param chosen replaces {@code spring.profiles.active} */
-    static Profiles of(Placeholders properties, Optional<String> chosen) {
-        Profiles profiles = new Profiles(new LinkedHashSet<>());
+    static ActiveProfiles of(Placeholders properties, Optional<String> chosen) {
+        ActiveProfiles profiles = new ActiveProfiles(new LinkedHashSet<>());
         profiles.add(properties.list("spring.profiles.include"), properties);
         profiles.add(chosen.map(List::of).orElseGet(() -> properties.list("spring.profiles.active")), properties);
         if (profiles.names.isEmpty()) {

@@ -9,7 +9,7 @@ import io.swell.node.management.view.ChangeView;
  * @param body the new configuration as JSON; empty for none
  * @param judged the answer to its dry run
  */
-record Step(String deployment, String method, String body, ChangeView judged) {
+record ApplyStep(String deployment, String method, String body, ChangeView judged) {
 
     boolean isChange() {
         return !judged.outcome().equals(ChangeView.UNCHANGED);

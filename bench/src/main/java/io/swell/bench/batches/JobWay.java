@@ -1,7 +1,7 @@
 package io.swell.bench.batches;
 
 /** How jobs reach their code. */
-enum Way {
+enum JobWay {
     /** Messages to actors. */
     ROUTER,
     /** Calls to actors. */

@@ -7,7 +7,7 @@ import io.swell.bench.jvm.BenchFailure;
 import java.util.List;
 
 /** Shows that a router's idle actors stay, and hold nothing that others need: no thread, no neighbour's heap, and no node. */
-public final class IdleActors implements Bench {
+public final class IdleActorsBench implements Bench {
 
     private static final List<String> PARTS = List.of("pool", "crowded");
 

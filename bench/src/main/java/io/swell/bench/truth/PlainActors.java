@@ -15,7 +15,7 @@ import java.util.List;
 
 /** Ordinary actors, which know nothing of Swell. Each replies with the milliseconds for which it has worked on that call. */
 @SuppressWarnings("ImmutableEnumChecker") // it does not know that the records and lists are immutable
-enum Routee {
+enum PlainActors {
     BLOCKS(new Demand(500, 3), new Demand(200, 25), 1, 2, 5, 50),
     /** It takes less than half a CPU. */
     COMPUTES(new Demand(300, 1.5), new Demand(300, 1.5), 1, 5),
@@ -61,7 +61,7 @@ enum Routee {
     /** The numbers for {@code max-ongoing-requests} that a user might try, in rising order. */
     final List<Integer> fixedSlots;
 
-    Routee(Demand steady, Demand peak, Integer... fixedSlots) {
+    PlainActors(Demand steady, Demand peak, Integer... fixedSlots) {
         this.steady = steady;
         this.peak = peak;
         this.fixedSlots = List.of(fixedSlots);
@@ -71,9 +71,9 @@ enum Routee {
         return switch (this) {
             case BLOCKS -> blocks();
             case COMPUTES -> computes();
-            case REPLIES_LATER -> Behaviors.setup(Routee::repliesLater);
+            case REPLIES_LATER -> Behaviors.setup(PlainActors::repliesLater);
             case STASHES -> Behaviors.withStash(10_000, stash -> Behaviors.setup(context -> idle(context, stash)));
-            case CHILDREN -> Behaviors.setup(Routee::parent);
+            case CHILDREN -> Behaviors.setup(PlainActors::parent);
             case BATCHES -> batches();
         };
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * the handle's queue. When it gets a replica, those behind it join its run.
  */
 @SuppressWarnings("ReferenceEquality") // identity is meant
-final class Backlog {
+final class MessageBacklog {
 
     /** A run is booked with the times of its first message. The others have arrived within 1 ms of it, or a hundredth of its wait. */
     private static final long TOGETHER_NANOS = 1_000_000;
@@ -56,7 +56,7 @@ final class Backlog {
     private long lastBroadcast;
     private long lastArrivalNanos;
 
-    Backlog(
+    MessageBacklog(
             RequestDispatcher dispatcher,
             MessageOrder order,
             long timeoutNanos,

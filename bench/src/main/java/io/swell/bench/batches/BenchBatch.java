@@ -15,8 +15,14 @@ import java.util.stream.IntStream;
  * @param rounds when each round of the batch begins
  * @param stepSeconds for how long the jobs of a step keep coming; 0 if all jobs of a round come at once
  */
-record Batch(
-        String name, String words, Way way, Duration sloWait, List<Job> jobs, List<Double> rounds, double stepSeconds) {
+record BenchBatch(
+        String name,
+        String words,
+        JobWay way,
+        Duration sloWait,
+        List<Job> jobs,
+        List<Double> rounds,
+        double stepSeconds) {
 
     /** A steady load lasts until then, and no fleet is watched for longer. */
     static final double HORIZON_SECONDS = 600;
@@ -29,18 +35,18 @@ record Batch(
     /** A job of a step is late if it takes this much longer than on an idle node. */
     private static final double LATE_SECONDS = 1;
 
-    Batch {
+    BenchBatch {
         jobs = jobs.stream().sorted(Comparator.comparingDouble(Job::at)).toList();
     }
 
     /** 180 s of work with a goal that the first node meets alone. */
-    static Batch patient() {
+    static BenchBatch patient() {
         List<Job> jobs = new ArrayList<>(paced(computing(0.4, true), 0, LATER_SECONDS, 4));
         IntStream.range(0, 450).forEach(_ -> jobs.add(computing(0.4, false).sentAt(LATER_SECONDS)));
-        return new Batch(
+        return new BenchBatch(
                 "patient",
                 "450 x 0.4 s computing, slo.wait 10m",
-                Way.ROUTER,
+                JobWay.ROUTER,
                 Duration.ofMinutes(10),
                 jobs,
                 List.of(LATER_SECONDS),
@@ -48,13 +54,14 @@ record Batch(
     }
 
     /** A steady load of half a node, which rises to 2.5 nodes for a while. */
-    static Batch step() {
+    static BenchBatch step() {
         double from = 30;
         double to = 120;
         List<Job> jobs = new ArrayList<>(paced(computing(0.2, true), 0, from, 0.2 / 0.5));
         jobs.addAll(paced(computing(0.2, false), from, to, 0.2 / 2.5));
         jobs.addAll(paced(computing(0.2, true), to, HORIZON_SECONDS, 0.2 / 0.5));
-        return new Batch("step", "0.5 to 2.5 nodes for 90 s", Way.ROUTER, USUAL_WAIT, jobs, List.of(from), to - from);
+        return new BenchBatch(
+                "step", "0.5 to 2.5 nodes for 90 s", JobWay.ROUTER, USUAL_WAIT, jobs, List.of(from), to - from);
     }
 
     /** A job that needs the whole CPU limit of a node for so long. */

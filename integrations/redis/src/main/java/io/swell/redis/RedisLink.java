@@ -20,7 +20,7 @@ import redis.clients.jedis.util.Pool;
  * outside the pool, so that jobs cannot take it and a blocking read takes none from them. Other clients do not offer that, and are
  * used as they are.
  */
-final class Link implements AutoCloseable {
+final class RedisLink implements AutoCloseable {
 
     /** Above the time of a blocking read. */
     private static final int TIMEOUT_MILLIS = 8_000;
@@ -32,14 +32,14 @@ final class Link implements AutoCloseable {
     private @Nullable UnifiedJedis own;
     private boolean isClosed;
 
-    private Link(UnifiedJedis client, @Nullable Pool<?> pooled) {
+    private RedisLink(UnifiedJedis client, @Nullable Pool<?> pooled) {
         this.client = client;
         this.pooled = pooled;
     }
 
     /** Opens no connection yet. */
-    static Link beside(UnifiedJedis client) {
-        return new Link(client, poolOf(client));
+    static RedisLink beside(UnifiedJedis client) {
+        return new RedisLink(client, poolOf(client));
     }
 
     /** By name, since Jedis 6 has no {@code RedisClient} and Jedis 8 no {@code JedisPooled}. */
@@ -51,8 +51,8 @@ final class Link implements AutoCloseable {
         }
     }
 
-    static Link through(UnifiedJedis client) {
-        return new Link(client, null);
+    static RedisLink through(UnifiedJedis client) {
+        return new RedisLink(client, null);
     }
 
     boolean isOwn() {

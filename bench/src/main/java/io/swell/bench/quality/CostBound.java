@@ -7,13 +7,13 @@ import java.util.OptionalDouble;
 
 /** A lower bound for the cost of every plan that meets the goal, even one that knows the whole trace. */
 @FunctionalInterface
-public interface Bound {
+public interface CostBound {
 
     /** Computes no bound. */
-    Bound UNKNOWN = (trace, conditions) -> OptionalDouble.empty();
+    CostBound UNKNOWN = (trace, conditions) -> OptionalDouble.empty();
 
     /** The greatest bound that {@link LowerBound} proves. */
-    Bound PROVED = (trace, conditions) ->
+    CostBound PROVED = (trace, conditions) ->
             OptionalDouble.of(LowerBound.of(trace, conditions, Score.MOST_LATE).replicaSeconds());
 
     /** The bound in replica-seconds for plans with at most 1 % late requests; empty if none is computed. */

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Writes the OpenAPI 3.1 document of the served deployments. What is the same for all deployments is in {@code common.json}. */
-final class Document {
+final class OpenApiDocument {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -42,14 +42,14 @@ final class Document {
 
     private final boolean needsToken;
 
-    private Document(boolean needsToken) {
+    private OpenApiDocument(boolean needsToken) {
         this.needsToken = needsToken;
     }
 
     /** @param deployments by name; empty for one whose types are not known */
     static ObjectNode of(
             SortedMap<String, Optional<JsonDescription>> deployments, boolean needsToken, List<String> passedHeaders) {
-        Document document = new Document(needsToken);
+        OpenApiDocument document = new OpenApiDocument(needsToken);
         passedHeaders.forEach(document::addHeader);
         deployments.forEach((name, description) ->
                 description.ifPresentOrElse(known -> document.add(name, known), () -> document.addWithoutTypes(name)));
@@ -67,7 +67,7 @@ final class Document {
     }
 
     private static ObjectNode common() {
-        try (InputStream file = Document.class.getResourceAsStream("common.json")) {
+        try (InputStream file = OpenApiDocument.class.getResourceAsStream("common.json")) {
             return (ObjectNode) JSON.readTree(file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
