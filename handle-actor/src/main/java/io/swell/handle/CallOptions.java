@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * orders.call(CallOptions.idempotent().withPriority(Priority.HIGH), order);
  * }</pre>
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
 public final class CallOptions {
 
     private static final CallOptions DEFAULTS = new CallOptions(false, false, null, null, null, null, Map.of());
@@ -22,12 +23,23 @@ public final class CallOptions {
     final boolean isDetached;
     final @Nullable Priority priority;
     final @Nullable Duration timeout;
-    final @Nullable String requestId;
+
+    /**
+     * Null for a random one.
+     *
+     * @hidden
+     */
+    public final @Nullable String requestId;
+
     final @Nullable String key;
     final Map<String, String> baggage;
 
-    /** Of the thread that has created an {@link ActorHandle.Call}, since the handle sends it on another. */
-    final @Nullable CallOrigin origin;
+    /**
+     * Of the thread that has created an {@link ActorHandle.Call}, since the handle sends it on another.
+     *
+     * @hidden
+     */
+    public final @Nullable CallOrigin origin;
 
     private CallOptions(
             boolean isIdempotent,

@@ -2,6 +2,14 @@ package io.swell.handle;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import io.swell.handle.actor.HandleActor;
+import io.swell.handle.actor.HandleLink;
+import io.swell.handle.actor.HandleThreads;
+import io.swell.handle.calls.Answer;
+import io.swell.handle.calls.InterceptedCall;
+import io.swell.handle.calls.SentCall;
+import io.swell.handle.calls.StreamFormat;
+import io.swell.handle.intake.Intake;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.HandleCommand;
@@ -133,7 +141,12 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         return deployment;
     }
 
-    HandleLink link() {
+    /**
+     * Its way to its actor.
+     *
+     * @hidden
+     */
+    public HandleLink link() {
         return link;
     }
 

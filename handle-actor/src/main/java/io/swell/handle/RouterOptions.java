@@ -6,12 +6,24 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Options of {@code Swell.router}. Immutable. */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
 public final class RouterOptions {
 
     private static final RouterOptions DEFAULTS = new RouterOptions(null, null);
 
-    final @Nullable Duration timeout;
-    final @Nullable ServiceKey<?> key;
+    /**
+     * Null for none.
+     *
+     * @hidden
+     */
+    public final @Nullable Duration timeout;
+
+    /**
+     * Null for none.
+     *
+     * @hidden
+     */
+    public final @Nullable ServiceKey<?> key;
 
     private RouterOptions(@Nullable Duration timeout, @Nullable ServiceKey<?> key) {
         this.timeout = timeout;

@@ -1,8 +1,6 @@
 /**
- * Handles: they queue requests, choose a replica, and answer each request exactly once. Programs use {@link
- * io.swell.handle.DeploymentHandle}. Behind it is a {@code HandleActor}, which asks {@code routing}.
- *
- * <p>Public types with {@code @InternalApi} are internal; the others are API.
+ * The API with which programs call a deployment. Read {@link io.swell.handle.DeploymentHandle} first. The packages below it queue the
+ * requests, choose their replicas, and answer each exactly once.
  */
 @NullMarked
 package io.swell.handle;

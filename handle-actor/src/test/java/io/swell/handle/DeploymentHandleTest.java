@@ -1,6 +1,6 @@
 package io.swell.handle;
 
-import static io.swell.handle.HandleBench.ECHO;
+import static io.swell.handle.actor.HandleBench.ECHO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Named.named;
@@ -11,6 +11,8 @@ import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import io.swell.handle.RequestFailure.Kind;
+import io.swell.handle.actor.HandleActor;
+import io.swell.handle.actor.HandleBench;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.Call;

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.pattern.StatusReply;
 import io.swell.replica.factory.HandlerTypes;
+import io.swell.replica.routees.BehaviorHandler;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -4,7 +4,7 @@ import akka.actor.Props;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.receptionist.ServiceKey;
-import io.swell.replica.running.ClassicActor;
+import io.swell.replica.turns.ClassicActor;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;

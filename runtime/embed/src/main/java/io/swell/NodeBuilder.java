@@ -25,7 +25,7 @@ import io.swell.replica.RequestHandlerFactory;
 import io.swell.replica.RequestInterceptor;
 import io.swell.replica.Routee;
 import io.swell.replica.host.OwnWork;
-import io.swell.replica.running.AkkaInternals;
+import io.swell.replica.inspection.AkkaInternals;
 import io.swell.service.ExceptionPolicy;
 import io.swell.service.ServiceDescription;
 import io.swell.service.ServiceFactory;

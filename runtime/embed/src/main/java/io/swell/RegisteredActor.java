@@ -6,7 +6,7 @@ import io.swell.replica.RequestHandler;
 import io.swell.replica.RequestHandlerFactory;
 import io.swell.replica.Routee;
 import io.swell.replica.factory.ActorProtocol;
-import io.swell.replica.running.RouteeHandler;
+import io.swell.replica.routees.RouteeHandler;
 import io.swell.shared.protocol.payload.PayloadFormat;
 
 /** The actor that this node runs for a deployment. Its owner may register it again. */

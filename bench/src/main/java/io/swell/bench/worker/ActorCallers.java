@@ -16,7 +16,7 @@ import io.swell.bench.worker.CallNode.Counts;
 import io.swell.handle.ActorHandle;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.Routee;
-import io.swell.replica.running.RouteeHandler;
+import io.swell.replica.routees.RouteeHandler;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

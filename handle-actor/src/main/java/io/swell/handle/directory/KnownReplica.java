@@ -2,7 +2,7 @@ package io.swell.handle.directory;
 
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
-import io.swell.handle.routing.ReplicaLoad;
+import io.swell.handle.replicas.ReplicaLoad;
 import io.swell.shared.protocol.DirectoryCommand.ReplicaAddress;
 import io.swell.shared.protocol.ReplicaCommand;
 

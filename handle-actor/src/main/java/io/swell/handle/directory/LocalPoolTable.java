@@ -1,7 +1,7 @@
 package io.swell.handle.directory;
 
 import akka.actor.typed.ActorRef;
-import io.swell.handle.routing.ReplicaLoad;
+import io.swell.handle.replicas.ReplicaLoad;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;

@@ -1,7 +1,7 @@
 package io.swell.handle.directory;
 
 import akka.actor.typed.ActorRef;
-import io.swell.handle.routing.RunningReplicas;
+import io.swell.handle.choice.RunningReplicas;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ReplicaCommand;
 import java.util.Map;

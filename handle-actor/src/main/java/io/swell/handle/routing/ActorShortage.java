@@ -1,5 +1,9 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.choice.RunningReplicas;
+import io.swell.handle.queue.Attempt;
+import io.swell.handle.replicas.Nanos;
+import io.swell.handle.replicas.ReplicaLoad;
 import io.swell.shared.report.QueueAlarm;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,10 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.choice.RunningReplicas;
+import io.swell.handle.queue.Attempt;
+import io.swell.handle.queue.Call;
+import io.swell.handle.queue.RoutedMessage;
+import io.swell.handle.queue.WaitingMemory;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.protocol.RequestOutcome.Rejected;
 import org.jspecify.annotations.Nullable;

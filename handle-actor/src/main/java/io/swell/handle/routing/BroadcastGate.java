@@ -1,5 +1,6 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.choice.RunningReplicas;
 import io.swell.shared.protocol.routes.BroadcastHold;
 import java.util.OptionalLong;
 

@@ -1,5 +1,7 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.queue.Call;
+import io.swell.handle.queue.RoutedMessage;
 import io.swell.shared.protocol.RequestOutcome;
 import java.util.List;
 

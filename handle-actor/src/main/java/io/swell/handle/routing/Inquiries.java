@@ -1,5 +1,8 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.queue.Attempt;
+import io.swell.handle.queue.MessageOrder;
+import io.swell.handle.replicas.ReplicaLoad;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.transport.Passage;
 import java.util.ArrayList;

@@ -1,5 +1,14 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.choice.RunningReplicas;
+import io.swell.handle.queue.Attempt;
+import io.swell.handle.queue.Call;
+import io.swell.handle.queue.CallQueue;
+import io.swell.handle.queue.MessageOrder;
+import io.swell.handle.queue.RoutedMessage;
+import io.swell.handle.queue.Run;
+import io.swell.handle.replicas.ReplicaLoad;
+import io.swell.handle.replicas.Window;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Expired;

@@ -1,5 +1,12 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.choice.RunningReplicas;
+import io.swell.handle.queue.Attempt;
+import io.swell.handle.queue.Call;
+import io.swell.handle.queue.CallQueue;
+import io.swell.handle.queue.MessageOrder;
+import io.swell.handle.queue.RoutedMessage;
+import io.swell.handle.replicas.ReplicaLoad;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Failure;
 import io.swell.shared.protocol.RequestOutcome.NotRunning;

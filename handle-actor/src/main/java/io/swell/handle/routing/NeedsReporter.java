@@ -1,5 +1,7 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.choice.EvenShares;
+import io.swell.handle.choice.RunningReplicas;
 import io.swell.shared.load.RouterNeeds;
 import io.swell.shared.load.RouterNeeds.Staying;
 import io.swell.shared.load.RouterNeeds.Unseen;

@@ -1,8 +1,17 @@
 package io.swell.handle.routing;
 
-import io.swell.handle.routing.Attempt.Due;
-import io.swell.handle.routing.Attempt.Stage;
-import io.swell.handle.routing.CallHistory.Result;
+import io.swell.handle.choice.CallHistory.Result;
+import io.swell.handle.choice.RetryPolicy;
+import io.swell.handle.choice.RunningReplicas;
+import io.swell.handle.queue.Attempt;
+import io.swell.handle.queue.Attempt.Due;
+import io.swell.handle.queue.Attempt.Stage;
+import io.swell.handle.queue.Call;
+import io.swell.handle.queue.CallListener;
+import io.swell.handle.queue.CallQueue;
+import io.swell.handle.queue.OpenAttempts;
+import io.swell.handle.queue.WaitingMemory;
+import io.swell.handle.replicas.ReplicaLoad;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;

@@ -1,5 +1,7 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.queue.RoutedMessage;
+
 /** The routees of a group router that run outside of Swell, during a change-over. */
 public interface OtherRoutees {
 

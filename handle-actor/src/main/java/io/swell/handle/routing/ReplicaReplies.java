@@ -1,5 +1,10 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.choice.CallHistory;
+import io.swell.handle.queue.Attempt;
+import io.swell.handle.queue.Call;
+import io.swell.handle.queue.RoutedMessage;
+import io.swell.handle.replicas.Nanos;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;

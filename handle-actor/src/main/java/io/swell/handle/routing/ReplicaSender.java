@@ -1,5 +1,7 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.queue.Attempt;
+import io.swell.handle.queue.RoutedMessage;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.transport.Passage;

@@ -1,5 +1,7 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.replicas.Nanos;
+
 /**
  * Keeps answers timely while more messages with a timeout arrive than the actors can take. Each would else begin just before its timeout,
  * when its sender is about to give up. Their order forbids serving the newest first, so the oldest are dropped at half their time.

@@ -1,5 +1,10 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.queue.Attempt;
+import io.swell.handle.queue.Call;
+import io.swell.handle.queue.MessageOrder;
+import io.swell.handle.queue.RoutedMessage;
+import io.swell.handle.replicas.ReplicaLoad;
 import io.swell.shared.protocol.RequestOutcome.Failure;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import java.util.Comparator;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
+import io.swell.handle.choice.RunningReplicas;
 import io.swell.handle.directory.DirectoryNotice.RoutesChanged;
-import io.swell.handle.routing.ReplicaLoad;
-import io.swell.handle.routing.RunningReplicas;
+import io.swell.handle.replicas.ReplicaLoad;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;

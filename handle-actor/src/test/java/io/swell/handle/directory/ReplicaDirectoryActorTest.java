@@ -13,7 +13,7 @@ import akka.dispatch.sysmsg.DeathWatchNotification;
 import io.swell.handle.directory.DirectoryNotice.ReplicaEnded;
 import io.swell.handle.directory.DirectoryNotice.RoutesChanged;
 import io.swell.handle.directory.ReachabilitySource.ReachabilityChanged;
-import io.swell.handle.routing.ReplicaLoad;
+import io.swell.handle.replicas.ReplicaLoad;
 import io.swell.shared.config.HandleSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;

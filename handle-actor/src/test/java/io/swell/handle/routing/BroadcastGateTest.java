@@ -3,6 +3,9 @@ package io.swell.handle.routing;
 import static io.swell.handle.routing.DrivenHandle.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.handle.queue.RoutedMessage;
+import io.swell.handle.replicas.Nanos;
+import io.swell.handle.replicas.ReplicaLoad;
 import io.swell.shared.config.BatchConfig;
 import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.load.RouterNeeds;

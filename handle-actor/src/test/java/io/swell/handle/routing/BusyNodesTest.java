@@ -4,6 +4,9 @@ import static io.swell.handle.routing.DrivenHandle.MILLI;
 import static io.swell.handle.routing.DrivenHandle.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.handle.queue.Attempt;
+import io.swell.handle.queue.Call;
+import io.swell.handle.replicas.ReplicaLoad;
 import io.swell.shared.balancing.Destination;
 import io.swell.shared.balancing.NodeLoads;
 import io.swell.shared.id.ReplicaId;

@@ -4,6 +4,10 @@ import static io.swell.handle.routing.DrivenHandle.MILLI;
 import static io.swell.handle.routing.DrivenHandle.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.handle.queue.Attempt;
+import io.swell.handle.queue.RoutedMessage;
+import io.swell.handle.replicas.Nanos;
+import io.swell.handle.replicas.ReplicaLoad;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.load.LoadCounters;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;

@@ -1,5 +1,11 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.choice.RunningReplicas;
+import io.swell.handle.queue.Attempt;
+import io.swell.handle.queue.Call;
+import io.swell.handle.queue.CallListener;
+import io.swell.handle.queue.RoutedMessage;
+import io.swell.handle.queue.WaitingMemory;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.config.HandleSettings;
 import io.swell.shared.id.ReplicaId;
@@ -19,10 +25,10 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /** The pure parts of a handle, connected as its actor does. The test plays replicas and clock. */
-class DrivenHandle implements ReplicaSender, CallListener {
+public class DrivenHandle implements ReplicaSender, CallListener {
 
-    static final long MILLI = 1_000_000;
-    static final long SECOND = 1_000 * MILLI;
+    public static final long MILLI = 1_000_000;
+    public static final long SECOND = 1_000 * MILLI;
     static final HandleSettings SETTINGS = new HandleSettings(
             Duration.ofMinutes(1),
             Duration.ofMillis(10),
@@ -32,14 +38,14 @@ class DrivenHandle implements ReplicaSender, CallListener {
             true);
 
     final LoadMeter meter = new LoadMeter(0);
-    final OngoingRequests ongoing = new OngoingRequests(Loads.ECHO, meter, this);
+    public final OngoingRequests ongoing = new OngoingRequests(Loads.ECHO, meter, this);
     final WaitingMemory memory = new WaitingMemory(Long.MAX_VALUE, request -> new WaitingMemory.Size(0, List.of()));
     final RequestDispatcher dispatcher;
     final ReplicaReplies replies;
-    final List<Attempt> sent = new ArrayList<>();
+    public final List<Attempt> sent = new ArrayList<>();
     final List<Long> abandoned = new ArrayList<>();
     final List<CallEvent> events = new ArrayList<>();
-    final List<RouterNeeds> needs = new ArrayList<>();
+    public final List<RouterNeeds> needs = new ArrayList<>();
     boolean mayRunActor = true;
 
     DrivenHandle() {

@@ -4,6 +4,8 @@ import static io.swell.handle.routing.DrivenHandle.MILLI;
 import static io.swell.handle.routing.DrivenHandle.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.handle.replicas.KeyedChoice;
+import io.swell.handle.replicas.ReplicaLoad;
 import io.swell.handle.routing.SimulatedCalls.Work;
 import io.swell.shared.protocol.RequestOutcome;
 import java.util.ArrayList;

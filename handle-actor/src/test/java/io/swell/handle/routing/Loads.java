@@ -1,5 +1,13 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.choice.CallHistory;
+import io.swell.handle.choice.ReplicaPicker;
+import io.swell.handle.choice.RunningReplicas;
+import io.swell.handle.queue.Attempt;
+import io.swell.handle.queue.Call;
+import io.swell.handle.queue.RoutedMessage;
+import io.swell.handle.replicas.ReplicaLoad;
+import io.swell.handle.replicas.WaitingLine;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
@@ -15,26 +23,27 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /** Replicas and tables for tests. */
-final class Loads {
+public final class Loads {
 
-    static final DeploymentId ECHO = new DeploymentId("echo");
+    public static final DeploymentId ECHO = new DeploymentId("echo");
 
     private Loads() {}
 
-    static ReplicaLoad replica(int number) {
+    public static ReplicaLoad replica(int number) {
         return new ReplicaLoad(new ReplicaId(ECHO, "r" + number));
     }
 
     /** Replicas r0, r1, … */
-    static List<ReplicaLoad> replicas(int count) {
+    public static List<ReplicaLoad> replicas(int count) {
         return IntStream.range(0, count).mapToObj(Loads::replica).toList();
     }
 
-    static RunningReplicas table(int maxOngoing, List<ReplicaLoad> replicas) {
+    public static RunningReplicas table(int maxOngoing, List<ReplicaLoad> replicas) {
         return table(Availability.DEPLOYED, "", maxOngoing, replicas);
     }
 
-    static RunningReplicas table(Availability availability, String detail, int maxOngoing, List<ReplicaLoad> replicas) {
+    public static RunningReplicas table(
+            Availability availability, String detail, int maxOngoing, List<ReplicaLoad> replicas) {
         RoutingLimits limits = new RoutingLimits(maxOngoing, -1, Optional.empty());
         return new RunningReplicas(
                 1, availability, detail, limits, replicas, new WaitingLine(), new CallHistory(), /* tried= */ null);
@@ -57,13 +66,13 @@ final class Loads {
         return with(old, limits -> limits.withHold(BroadcastHold.HELD));
     }
 
-    static void fill(ReplicaLoad replica, int slots) {
+    public static void fill(ReplicaLoad replica, int slots) {
         for (int i = 0; i < slots; i++) {
             replica.tryReserve(Integer.MAX_VALUE);
         }
     }
 
-    static Call call(int priority, long arrivedNanos, long timeoutNanos) {
+    public static Call call(int priority, long arrivedNanos, long timeoutNanos) {
         return new Call(
                 "request",
                 CallContext.NONE,
@@ -75,7 +84,7 @@ final class Loads {
     }
 
     /** The replica at which a new call gets a slot. */
-    static Optional<ReplicaLoad> pick(RunningReplicas running, long now, RandomGenerator random) {
+    public static Optional<ReplicaLoad> pick(RunningReplicas running, long now, RandomGenerator random) {
         return ReplicaPicker.pick(running, call(0, now, 1), 0, now, random) instanceof ReplicaPicker.Slot slot
                 ? Optional.of(slot.replica())
                 : Optional.empty();

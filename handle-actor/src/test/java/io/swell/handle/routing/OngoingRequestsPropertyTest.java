@@ -6,6 +6,11 @@ import static io.swell.shared.load.LoadCounters.FAILURES;
 import static io.swell.shared.load.LoadCounters.REJECTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.handle.choice.CallHistory;
+import io.swell.handle.choice.RunningReplicas;
+import io.swell.handle.queue.Attempt;
+import io.swell.handle.queue.Call;
+import io.swell.handle.replicas.ReplicaLoad;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.config.BatchConfig;
 import io.swell.shared.config.RoutingConfig;

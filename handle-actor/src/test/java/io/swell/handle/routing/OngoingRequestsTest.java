@@ -8,6 +8,11 @@ import static io.swell.shared.load.LoadCounters.LATE_WAITS;
 import static io.swell.shared.load.LoadCounters.REJECTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.handle.choice.CallHistory;
+import io.swell.handle.choice.RunningReplicas;
+import io.swell.handle.queue.Call;
+import io.swell.handle.replicas.ReplicaLoad;
+import io.swell.handle.replicas.WaitingLine;
 import io.swell.handle.statistics.CallCounts;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.probes.NodeState;

@@ -1,5 +1,11 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.choice.RunningReplicas;
+import io.swell.handle.queue.Attempt;
+import io.swell.handle.queue.RoutedMessage;
+import io.swell.handle.replicas.Nanos;
+import io.swell.handle.replicas.ReplicaLoad;
+import io.swell.handle.replicas.ReplicaPause;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.runs.ReplicaPace;
@@ -14,17 +20,17 @@ import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 /** A router and its actors in virtual time. The test says how each actor answers. Messages are numbered from 0. */
-final class PlayedRouter extends DrivenHandle {
+public final class PlayedRouter extends DrivenHandle {
 
     /** How a run ends. */
-    record Answer(long afterNanos, ReplicaPace pace, boolean hasFailed) {}
+    public record Answer(long afterNanos, ReplicaPace pace, boolean hasFailed) {}
 
     private record Event(long nanos, long order, Runnable action) {}
 
     /** The numbers of each actor's messages. */
-    final List<List<Integer>> got = new ArrayList<>();
+    public final List<List<Integer>> got = new ArrayList<>();
 
-    final List<Integer> failed = new ArrayList<>();
+    public final List<Integer> failed = new ArrayList<>();
     long now;
 
     private final MessageRouting routing = new MessageRouting(dispatcher, Nanos.LONGEST, () -> CallContext.NONE);
@@ -39,13 +45,13 @@ final class PlayedRouter extends DrivenHandle {
     private long answered;
 
     /** @param answers by the index of the actor, and the number of a run's first message */
-    PlayedRouter(int first, int poolSize, BiFunction<Integer, Integer, Answer> answers) {
+    public PlayedRouter(int first, int poolSize, BiFunction<Integer, Integer, Answer> answers) {
         this.answers = answers;
         this.poolSize = poolSize;
         start(first);
     }
 
-    PlayedRouter start(int count) {
+    public PlayedRouter start(int count) {
         for (int i = 0; i < count; i++) {
             actors.add(Loads.replica(actors.size()));
             got.add(new ArrayList<>());
@@ -57,7 +63,7 @@ final class PlayedRouter extends DrivenHandle {
         return this;
     }
 
-    PlayedRouter send(int count) {
+    public PlayedRouter send(int count) {
         routing.route(
                 IntStream.range(messages, messages + count)
                         .mapToObj(number -> new RoutedMessage(number, null, router, null))
@@ -70,7 +76,7 @@ final class PlayedRouter extends DrivenHandle {
     }
 
     /** The handle's timer is due as often as it may be. */
-    PlayedRouter pass(long nanos) {
+    public PlayedRouter pass(long nanos) {
         for (long end = now + nanos; now < end; ) {
             long tick = Math.min(end, now + ReplicaPause.SHORTEST_NANOS);
             if (!agenda.isEmpty() && agenda.element().nanos() <= tick) {
@@ -85,7 +91,7 @@ final class PlayedRouter extends DrivenHandle {
         return this;
     }
 
-    List<Integer> counts() {
+    public List<Integer> counts() {
         return got.stream().map(List::size).toList();
     }
 

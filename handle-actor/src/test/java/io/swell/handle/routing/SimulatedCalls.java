@@ -1,5 +1,11 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.choice.CallHistory;
+import io.swell.handle.choice.RunningReplicas;
+import io.swell.handle.queue.Attempt;
+import io.swell.handle.queue.Call;
+import io.swell.handle.replicas.ReplicaLoad;
+import io.swell.handle.replicas.WaitingLine;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.config.HandleSettings;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
@@ -19,25 +25,25 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The handles of one process and their replicas, in simulated time. */
-final class SimulatedCalls {
+public final class SimulatedCalls {
 
     /** A request that takes so long at a replica, and then is answered or fails. */
-    record Work(long nanos, boolean fails) {}
+    public record Work(long nanos, boolean fails) {}
 
     /** Runs actions in the order of their times. */
-    static final class Clock {
+    public static final class Clock {
         private record Event(long at, long number, Runnable action) {}
 
         private final PriorityQueue<Event> events =
                 new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::number));
         private long lastNumber;
-        long now;
+        public long now;
 
-        void after(long nanos, Runnable action) {
+        public void after(long nanos, Runnable action) {
             events.add(new Event(now + nanos, lastNumber++, action));
         }
 
-        void run() {
+        public void run() {
             for (Event next = events.poll(); next != null; next = events.poll()) {
                 now = next.at();
                 next.action().run();
@@ -45,18 +51,18 @@ final class SimulatedCalls {
         }
     }
 
-    final Clock clock = new Clock();
-    final List<CallEvent> events = new ArrayList<>();
+    public final Clock clock = new Clock();
+    public final List<CallEvent> events = new ArrayList<>();
 
     /** What a replica, by its index, makes of a request. */
-    BiFunction<Integer, Work, Work> atReplica = (replica, work) -> work;
+    public BiFunction<Integer, Work, Work> atReplica = (replica, work) -> work;
 
     /** Whether handlers stop when their callers give up. */
-    boolean handlersStop;
+    public boolean handlersStop;
 
-    int maxQueued = -1;
+    public int maxQueued = -1;
 
-    HandleSettings settings = DrivenHandle.SETTINGS;
+    public HandleSettings settings = DrivenHandle.SETTINGS;
 
     private final Map<Integer, Handle> handles = new HashMap<>();
     private final WaitingLine line = new WaitingLine();
@@ -64,22 +70,22 @@ final class SimulatedCalls {
     private RunningReplicas table = RunningReplicas.NOT_KNOWN_YET;
 
     /** Replaces all replicas by new ones. */
-    void run(int replicas, int slots) {
+    public void run(int replicas, int slots) {
         RoutingLimits limits = new RoutingLimits(slots, maxQueued, Optional.empty());
         table = new RunningReplicas(
                 1, Availability.DEPLOYED, "", limits, Loads.replicas(replicas), line, history, null);
         handles.values().forEach(handle -> handle.turn(() -> handle.route(table, clock.now)));
     }
 
-    List<ReplicaLoad> replicas() {
+    public List<ReplicaLoad> replicas() {
         return table.replicas();
     }
 
-    void call(int handleNumber, Work work, int priority, long timeoutNanos, Consumer<RequestOutcome> caller) {
+    public void call(int handleNumber, Work work, int priority, long timeoutNanos, Consumer<RequestOutcome> caller) {
         call(handleNumber, work, null, priority, timeoutNanos, caller);
     }
 
-    void call(
+    public void call(
             int handleNumber,
             Work work,
             @Nullable String key,

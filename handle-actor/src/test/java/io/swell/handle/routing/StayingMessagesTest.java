@@ -2,6 +2,13 @@ package io.swell.handle.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.handle.choice.CallHistory;
+import io.swell.handle.choice.RunningReplicas;
+import io.swell.handle.queue.Attempt;
+import io.swell.handle.queue.Call;
+import io.swell.handle.queue.RoutedMessage;
+import io.swell.handle.replicas.Nanos;
+import io.swell.handle.replicas.ReplicaLoad;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.load.RouterNeeds;
 import io.swell.shared.load.RouterNeeds.Staying;

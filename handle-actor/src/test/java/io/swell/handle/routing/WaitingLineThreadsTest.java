@@ -2,6 +2,8 @@ package io.swell.handle.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.handle.replicas.ReplicaLoad;
+import io.swell.handle.replicas.WaitingLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;

@@ -1,6 +1,6 @@
 package io.swell.replica.host;
 
-import io.swell.replica.running.RequestGauge;
+import io.swell.replica.context.RequestGauge;
 import io.swell.shared.balancing.CallWeight;
 import io.swell.shared.balancing.NodeLoads;
 import io.swell.shared.id.DeploymentId;

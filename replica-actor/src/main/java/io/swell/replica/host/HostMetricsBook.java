@@ -1,7 +1,7 @@
 package io.swell.replica.host;
 
-import io.swell.replica.running.ReplicaMetrics;
-import io.swell.replica.running.ReplicaNews;
+import io.swell.replica.context.ReplicaMetrics;
+import io.swell.replica.context.ReplicaNews;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;

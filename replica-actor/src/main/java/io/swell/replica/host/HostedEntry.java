@@ -1,7 +1,7 @@
 package io.swell.replica.host;
 
 import akka.actor.typed.ActorRef;
-import io.swell.replica.running.RequestGauge;
+import io.swell.replica.context.RequestGauge;
 import io.swell.shared.config.HandlerSecrets;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.measure.WarmUp;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import io.swell.replica.TestSystems;
+import io.swell.replica.context.RequestGauge;
 import io.swell.replica.processors.ProcessGauge;
 import io.swell.replica.processors.ServiceThreads;
-import io.swell.replica.running.RequestGauge;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.measure.WarmUp;

@@ -2,8 +2,8 @@ package io.swell.replica.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.replica.context.RequestGauge;
 import io.swell.replica.host.HostLoad.Reading;
-import io.swell.replica.running.RequestGauge;
 import io.swell.shared.balancing.NodeLoads;
 import io.swell.shared.id.DeploymentId;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import akka.Done;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import io.swell.replica.PromisedHandler;
 import io.swell.replica.TestSystems;
-import io.swell.replica.running.ReplicaNews;
+import io.swell.replica.context.ReplicaNews;
 import io.swell.shared.config.ReplicaHostSettings;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.HostReport;

@@ -11,7 +11,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.swell.replica.Routee;
 import io.swell.replica.TestSystems;
-import io.swell.replica.running.RouteeHandler;
+import io.swell.replica.routees.RouteeHandler;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HostCommand.DrainReplica;

@@ -4,7 +4,7 @@ import akka.actor.AddressFromURIString;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
-import io.swell.handle.HandleThreads;
+import io.swell.handle.actor.HandleThreads;
 import io.swell.node.providers.ProcessPools;
 import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.DeploymentConfig;

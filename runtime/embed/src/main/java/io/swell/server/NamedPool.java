@@ -1,7 +1,7 @@
 package io.swell.server;
 
+import io.swell.replica.context.WorkContext;
 import io.swell.replica.processors.CallWaits;
-import io.swell.replica.running.WorkContext;
 import io.swell.server.ServerLoad.Usage;
 import io.swell.shared.load.Part;
 import io.swell.shared.measure.PoolGauge;

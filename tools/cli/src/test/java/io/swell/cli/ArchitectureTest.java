@@ -36,6 +36,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -56,6 +57,41 @@ class ArchitectureTest {
     private static final List<String> WAY_OF_A_REPORT =
             List.of("load", "autoscaling", "decision", "fleet", "nodes", "status", "saved", "cycle", "deploy");
 
+    /** The packages of handles and of replicas, in the order of a message's way. Each ends with those that only serve the others. */
+    private static final Map<String, List<String>> WAY_OF_A_MESSAGE = Map.of(
+            "io.swell.handle",
+            List.of(
+                    "handover",
+                    "router",
+                    "calls",
+                    "intake",
+                    "actor",
+                    "reports",
+                    "directory",
+                    "size",
+                    "routing",
+                    "choice",
+                    "queue",
+                    "replicas",
+                    "statistics"),
+            "io.swell.replica",
+            List.of(
+                    "host",
+                    "life",
+                    "serving",
+                    "routees",
+                    "turns",
+                    "replies",
+                    "inspection",
+                    "context",
+                    "factory",
+                    "streams",
+                    "gate",
+                    "pace",
+                    "heap",
+                    "processors",
+                    "threads"));
+
     private static final String FLEET = "io.swell.controller.fleet";
     private static final String PUSHER = "io.swell.handle.reports.MetricsPusherActor";
 
@@ -70,6 +106,9 @@ class ArchitectureTest {
                 "io.swell.controller.status.verdict",
                 "io.swell.controller.deploy.applied",
                 "io.swell.handle.routing",
+                "io.swell.handle.choice",
+                "io.swell.handle.queue",
+                "io.swell.handle.replicas",
                 "io.swell.replica.pace",
                 "io.swell.handle.statistics",
                 "io.swell.shared.load",
@@ -134,7 +173,7 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .haveNameMatching(
-                        "io.swell.replica.running.(HostedActor|RouteeHandler|ActorInbox|ActorLife|ActorWatch).*")
+                        "io.swell.replica.[a-z]+.(HostedActor|RouteeHandler|ActorInbox|ActorLife|ActorWatch).*")
                 .should()
                 .dependOnClassesThat()
                 .haveSimpleNameEndingWith("Scheduler")
@@ -219,6 +258,38 @@ class ArchitectureTest {
                     CONTROLLER + "." + WAY_OF_A_REPORT.get(i) + "..",
                     Stream.concat(later, Stream.of(CONTROLLER)).toArray(String[]::new));
         }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @ValueSource(strings = {"io.swell.handle", "io.swell.replica"})
+    void eachPackageOnAMessagesWayUsesOnlyThoseAfterIt(String part) {
+        List<String> way = Objects.requireNonNull(WAY_OF_A_MESSAGE.get(part));
+        assertThat(ALL.getPackage(part).getSubpackages())
+                .map(JavaPackage::getRelativeName)
+                .containsExactlyInAnyOrderElementsOf(way);
+        for (int i = 1; i < way.size(); i++) {
+            doesNotDependOn(
+                    part + "." + way.get(i),
+                    way.stream().limit(i).map(name -> part + "." + name).toArray(String[]::new));
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @ValueSource(strings = {"io.swell.handle", "io.swell.replica"})
+    void noPackageOnAMessagesWayHasOver25Files(String part) {
+        assertThat(ALL.getPackage(part).getSubpackages())
+                .allSatisfy(each -> assertThat(each.getClasses())
+                        .filteredOn(type -> type.isTopLevelClass() && !type.isArray())
+                        .hasSizeLessThanOrEqualTo(25));
+    }
+
+    @Test
+    void noClassNameOccursTwice() {
+        assertThat(ALL.stream()
+                        .filter(type -> type.isTopLevelClass() && !type.isArray())
+                        .map(JavaClass::getSimpleName)
+                        .filter(name -> !name.equals("package-info")))
+                .doesNotHaveDuplicates();
     }
 
     @Test
@@ -374,12 +445,9 @@ class ArchitectureTest {
 
     @Test
     void packagesOfOnePartHaveNoCycles() {
-        for (String part : new String[] {"shared", "replica", "node", "cli"}) {
+        for (String part : new String[] {"shared", "node", "cli"}) {
             check(slices().matching("io.swell." + part + ".(*)..").should().beFreeOfCycles());
         }
-        check(slices().matching("io.swell.handle.(routing|statistics|reports)..")
-                .should()
-                .beFreeOfCycles());
     }
 
     @Test

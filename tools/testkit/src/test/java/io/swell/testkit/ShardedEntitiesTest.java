@@ -25,7 +25,7 @@ import io.swell.Swell;
 import io.swell.node.NodeMain;
 import io.swell.node.entities.EntityLog;
 import io.swell.node.management.view.FindingsView;
-import io.swell.replica.running.AkkaInternals;
+import io.swell.replica.inspection.AkkaInternals;
 import io.swell.testsupport.EventLog;
 import io.swell.testsupport.FreePorts;
 import java.io.IOException;

@@ -14,7 +14,7 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.swell.controller.LocalController;
 import io.swell.controller.status.ClusterMetrics;
 import io.swell.controller.status.ClusterMetrics.GetMetrics;
-import io.swell.handle.AnsweredRequest;
+import io.swell.handle.reports.AnsweredRequest;
 import io.swell.handle.reports.ControllerAbsence;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.node.Joining;

@@ -1,7 +1,7 @@
 package io.swell.node.requests;
 
-import io.swell.handle.AnsweredRequest;
 import io.swell.handle.RequestFailure;
+import io.swell.handle.reports.AnsweredRequest;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.protocol.NotableRequests;
 import io.swell.shared.protocol.NotableRequests.Notable;

@@ -1,6 +1,6 @@
 package io.swell.node.requests;
 
-import io.swell.handle.AnsweredRequest;
+import io.swell.handle.reports.AnsweredRequest;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.ErrorCounts;

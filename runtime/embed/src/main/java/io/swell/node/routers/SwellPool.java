@@ -30,7 +30,7 @@ import akka.routing.RouterConfig;
 import akka.routing.RoutingLogic;
 import akka.routing.SmallestMailboxPool;
 import com.typesafe.config.Config;
-import io.swell.replica.running.RouteeFamily;
+import io.swell.replica.routees.RouteeFamily;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.hocon.Origins;

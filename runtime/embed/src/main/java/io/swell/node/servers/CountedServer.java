@@ -1,9 +1,9 @@
 package io.swell.node.servers;
 
-import io.swell.handle.AnsweredRequest;
-import io.swell.handle.HandleRegistry;
+import io.swell.handle.reports.AnsweredRequest;
+import io.swell.handle.reports.HandleRegistry;
+import io.swell.replica.context.RequestGauge;
 import io.swell.replica.processors.WaitGauge;
-import io.swell.replica.running.RequestGauge;
 import io.swell.server.ServerLoad;
 import io.swell.server.ServerRequest;
 import io.swell.shared.id.DeploymentId;

@@ -9,7 +9,7 @@ import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
-import io.swell.handle.HandleActor;
+import io.swell.handle.actor.HandleActor;
 import io.swell.handle.reports.LoadRecorderActor;
 import io.swell.handle.reports.MetricsPusherActor;
 import io.swell.node.HandOverActor;

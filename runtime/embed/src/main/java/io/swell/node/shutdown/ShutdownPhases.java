@@ -14,7 +14,7 @@ import io.swell.node.Rejoining;
 import io.swell.node.RemovalExit;
 import io.swell.node.membership.ClusterFormation;
 import io.swell.node.membership.OtherNodes;
-import io.swell.replica.running.ExitingActors;
+import io.swell.replica.life.ExitingActors;
 import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.SeedCommand.Stop;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
-import io.swell.handle.HandleActor;
+import io.swell.handle.actor.HandleActor;
 import io.swell.handle.reports.MetricsPusherActor;
 import io.swell.node.health.NodeHealth;
 import io.swell.replica.host.ReplicaHostActor;

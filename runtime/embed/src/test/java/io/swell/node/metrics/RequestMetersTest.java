@@ -3,7 +3,7 @@ package io.swell.node.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.swell.handle.AnsweredRequest;
+import io.swell.handle.reports.AnsweredRequest;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.RequestOutcome.Completed;

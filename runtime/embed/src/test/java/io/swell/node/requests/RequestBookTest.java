@@ -2,7 +2,7 @@ package io.swell.node.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.handle.AnsweredRequest;
+import io.swell.handle.reports.AnsweredRequest;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.node.management.view.RequestsView;
 import io.swell.shared.id.DeploymentId;

@@ -3,7 +3,7 @@ package io.swell.service.client;
 import io.swell.handle.CallOptions;
 import io.swell.handle.DeploymentHandle;
 import io.swell.handle.RequestFailure;
-import io.swell.handle.StreamFormat;
+import io.swell.handle.calls.StreamFormat;
 import io.swell.service.returns.ReturnAdapter;
 import io.swell.service.running.MethodFormat;
 import io.swell.shared.protocol.RequestOutcome;

@@ -2,7 +2,7 @@ package io.swell.service.outside;
 
 import akka.actor.typed.ActorSystem;
 import io.swell.handle.DeploymentHandle;
-import io.swell.handle.StreamFormat;
+import io.swell.handle.calls.StreamFormat;
 import io.swell.shared.json.JsonResults;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.payload.DeclaredType;

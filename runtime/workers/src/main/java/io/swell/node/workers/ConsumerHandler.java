@@ -2,7 +2,7 @@ package io.swell.node.workers;
 
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
-import io.swell.replica.running.Work;
+import io.swell.replica.serving.Work;
 import java.util.concurrent.CompletionStage;
 
 /** Gives a replica the work of a consumer, which needs no start or stop besides. */

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
-import io.swell.replica.running.Work;
+import io.swell.replica.serving.Work;
 import io.swell.worker.QueueWorker;
 import io.swell.worker.running.JobMeter;
 import io.swell.worker.running.Jobs;

@@ -3,7 +3,7 @@ package io.swell.worker.running;
 import static io.swell.worker.running.UserCalls.LOG;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.swell.replica.running.Work;
+import io.swell.replica.serving.Work;
 import io.swell.shared.input.TraceLimit;
 import io.swell.shared.text.Failures;
 import io.swell.shared.text.LogText;

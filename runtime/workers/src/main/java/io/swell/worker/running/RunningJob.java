@@ -1,7 +1,7 @@
 package io.swell.worker.running;
 
-import io.swell.replica.running.RequestGauge;
-import io.swell.replica.running.WorkContext;
+import io.swell.replica.context.RequestGauge;
+import io.swell.replica.context.WorkContext;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.input.DurationText;

@@ -1,6 +1,6 @@
 package io.swell.worker.running;
 
-import io.swell.replica.running.Work;
+import io.swell.replica.serving.Work;
 import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
 import java.util.concurrent.CompletionStage;
 

@@ -1,0 +1,245 @@
+package io.swell.handle.actor;
+
+import akka.Done;
+import akka.actor.Identify;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.receptionist.Receptionist;
+import akka.actor.typed.receptionist.ServiceKey;
+import akka.pattern.Patterns;
+import io.swell.handle.queue.RoutedMessage;
+import io.swell.handle.routing.MessageRouting;
+import io.swell.handle.routing.OngoingRequests;
+import io.swell.handle.routing.RequestDispatcher;
+import io.swell.shared.protocol.HandleCommand;
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.trace.CallContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The part of a {@link HandleActor} that only the handle of a {@code RouterGroup} has. It connects {@link MessageRouting} with Akka. */
+public final class RouterHandle {
+
+    sealed interface Command extends HandleCommand.Local
+            permits MessageBatch,
+                    Finish,
+                    Undeliverable,
+                    CaughtUp,
+                    BacklogTransfer.Searched,
+                    BacklogTransfer.Confirmed,
+                    Listed,
+                    Signal {}
+
+    /** The first message of the handle. Routers join and leave the set later. */
+    public record Open(RouterTraits traits, Set<akka.actor.ActorRef> routers) implements HandleActor.Own {}
+
+    /** Asks to run the action once the router's earlier messages have ended. */
+    public record Finish(RoutedMessage.Source router, Runnable action) implements Command {}
+
+    /** A message that only has to be counted as failed. */
+    public record Undeliverable(RoutedMessage message, RequestOutcome.Failure why) implements Command {}
+
+    /** All that was told to the routers before this order has arrived. */
+    private record CaughtUp(HandleActor.HandOver order) implements Command {}
+
+    private record Listed(ListedRoutees routees) implements Command {}
+
+    /** An order whose messages have left, and which waits for the replies up to that piece. */
+    private record HandedOver(ActorRef<Done> replyTo, long pieceId) {}
+
+    private enum Signal implements Command {
+        PATIENCE_IS_OVER,
+        TRY_AGAIN
+    }
+
+    /** No message announces that a connection has room again, or that an expected answer is late. */
+    private static final Duration PAUSE = Duration.ofMillis(10);
+
+    /** Messages that have waited for less are no backlog, and a transfer would only delay them. */
+    private static final long BACKLOG_NANOS = 1_000_000_000;
+
+    private static final Duration LONGEST_MAILBOX = Duration.ofMinutes(1);
+
+    private final ActorContext<HandleCommand> context;
+    private final OngoingRequests ongoing;
+    private final MessageRouting routing;
+    private final List<ActorRef<Done>> awaitingHandOver = new ArrayList<>(0);
+
+    private final List<HandedOver> handedOver = new ArrayList<>(0);
+    private final Set<akka.actor.ActorRef> routers;
+    private final RouterTraits traits;
+    private HandleActor.@Nullable PassOnBacklog passingOn;
+    private @Nullable BacklogTransfer transfer;
+
+    /** Stays open until the handle's next message. A handle that keeps up would else be woken for runs of a few (Nagle's algorithm). */
+    private @Nullable MessageBatch gathering;
+
+    private boolean isHandingOver;
+    private boolean triesAgain;
+    private int catchingUp;
+
+    RouterHandle(
+            ActorContext<HandleCommand> context, OngoingRequests ongoing, RequestDispatcher dispatcher, Open open) {
+        this.context = context;
+        this.ongoing = ongoing;
+        this.routing = new MessageRouting(dispatcher, open.traits().timeoutNanos(), CallContext::random);
+        this.traits = open.traits();
+        this.routers = open.routers();
+        ServiceKey<?> key = open.traits().key();
+        if (key != null) {
+            subscribe(key);
+        }
+    }
+
+    MessageRouting routing() {
+        return routing;
+    }
+
+    /** @param refusal why the handle takes no messages; empty if it does */
+    void onCommand(Command command, Optional<RequestOutcome.Failure> refusal, long now) {
+        switch (command) {
+            case MessageBatch batch -> onBatch(batch, refusal, now);
+            case Finish finish -> finish.router().afterLastMessage(finish.action());
+            case Undeliverable it -> routing.fail(it.message(), it.why(), now);
+            case CaughtUp caughtUp -> onCaughtUp(caughtUp.order());
+            case BacklogTransfer.Searched result -> {
+                if (transfer != null) {
+                    transfer.onSearched(result, now);
+                }
+            }
+            case BacklogTransfer.Confirmed taken -> {
+                if (transfer != null) {
+                    transfer.onConfirmed(taken, now);
+                }
+            }
+            case Listed listed -> routing.shareWith(listed.routees());
+            case Signal.PATIENCE_IS_OVER -> isHandingOver = true;
+            case Signal.TRY_AGAIN -> triesAgain = false;
+        }
+    }
+
+    private void onBatch(MessageBatch batch, Optional<RequestOutcome.Failure> refusal, long now) {
+        if (refusal.isPresent()) {
+            routing.reject(batch.take(), refusal.get(), now);
+            return;
+        }
+        gathering = batch;
+        if (routing.expectsAnswerSoon() && !isHandingOver) {
+            tryAgainSoon();
+        } else {
+            takeGathered(now);
+        }
+    }
+
+    /** To be called before each message of the handle. */
+    void takeGathered(long now) {
+        MessageBatch batch = gathering;
+        if (batch != null) {
+            gathering = null;
+            routing.route(batch.take(), batch.nested, now - batch.waitedNanos, now);
+        }
+    }
+
+    private <T> void subscribe(ServiceKey<T> key) {
+        ActorRef<Receptionist.Listing> subscriber = context.messageAdapter(
+                Receptionist.Listing.class,
+                listing -> new Listed(new ListedRoutees(context.getSystem(), listing.getServiceInstances(key))));
+        context.getSystem().receptionist().tell(Receptionist.subscribe(key, subscriber));
+    }
+
+    /** Messages may still be in a router's mailbox. Akka answers an {@link Identify} behind them, or at once if the router has stopped. */
+    void handOver(HandleActor.HandOver order) {
+        catchingUp++;
+        context.pipeToSelf(
+                CompletableFuture.allOf(routers.stream()
+                        .map(router -> Patterns.ask(router, new Identify(this), LONGEST_MAILBOX)
+                                .toCompletableFuture())
+                        .toArray(CompletableFuture[]::new)),
+                (identity, failure) -> new CaughtUp(order));
+    }
+
+    private void onCaughtUp(HandleActor.HandOver order) {
+        catchingUp--;
+        awaitingHandOver.add(order.replyTo());
+        if (order.patience().isZero() || !ongoing.hasWaiting()) {
+            isHandingOver = true;
+        } else {
+            context.scheduleOnce(order.patience(), context.getSelf(), Signal.PATIENCE_IS_OVER);
+        }
+    }
+
+    /** Whether an order is still to be answered, so that the handle must not stop. */
+    boolean owesHandOver() {
+        return catchingUp > 0 || !handedOver.isEmpty();
+    }
+
+    /** The handle has stopped. */
+    void stop(long now) {
+        takeGathered(now);
+        if (transfer != null) {
+            transfer.giveUp(now);
+        }
+    }
+
+    void passOn(HandleActor.PassOnBacklog order) {
+        passingOn = order;
+    }
+
+    /** To be called after each message of the handle. */
+    void advance(long now) {
+        HandleActor.PassOnBacklog order = passingOn;
+        if (order != null && ongoing.longestWaitNanos(now) > BACKLOG_NANOS) {
+            isHandingOver |= order.orToMailboxes();
+            transfer = transfer == null ? newTransfer(now) : transfer;
+        }
+        if (isHandingOver && ongoing.hasWaiting() && !routing.isHandingOver()) {
+            transfer = transfer == null || transfer.hasFoundNoTaker() ? newTransfer(now) : transfer;
+            routing.handOver();
+        } else if (transfer != null && transfer.hasTaker()) {
+            routing.handOver();
+        }
+        routing.advance(now);
+        if (transfer != null) {
+            transfer.advance(now);
+        }
+        isHandingOver |= !awaitingHandOver.isEmpty() && !ongoing.hasWaiting();
+        if ((transfer != null && transfer.isUnderWay()) || (isHandingOver && routing.canHandOverMore())) {
+            tryAgainSoon();
+        } else if (isHandingOver) {
+            answerOrders(now);
+        }
+    }
+
+    private @Nullable BacklogTransfer newTransfer(long now) {
+        return routing.holdBacklog(now)
+                .map(backlog -> new BacklogTransfer(context, traits, backlog, now))
+                .orElse(null);
+    }
+
+    /** An order does not wait for the replies to later messages, since entities go on sending until the node shuts down. */
+    private void answerOrders(long now) {
+        BacklogTransfer its = transfer;
+        awaitingHandOver.forEach(
+                replyTo -> handedOver.add(new HandedOver(replyTo, its == null ? 0 : its.lastWithReplyId())));
+        awaitingHandOver.clear();
+        while (!handedOver.isEmpty()
+                && (its == null || !its.awaitsEndOf(handedOver.getFirst().pieceId(), now))) {
+            handedOver.remove(0).replyTo().tell(Done.getInstance());
+        }
+        if (!handedOver.isEmpty()) {
+            tryAgainSoon();
+        }
+    }
+
+    private void tryAgainSoon() {
+        if (!triesAgain) {
+            triesAgain = true;
+            context.scheduleOnce(PAUSE, context.getSelf(), Signal.TRY_AGAIN);
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package io.swell.handle.queue;
+
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
+import io.swell.shared.trace.NestedCall;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** What was told to a router. A million may wait, so it has few fields. Once its handle has it, only that thread changes it. */
+public final class RoutedMessage {
+
+    /** A router, as its handle sees it. */
+    public abstract static class Source {
+        /** Its messages in the {@code MessageBacklog}. */
+        public int waiting;
+
+        /** Its {@code StayingMessages} that wait. */
+        public int staying;
+
+        /** The number of its latest message that has gone to a replica. */
+        long latestSent;
+
+        /** Its messages that have reached the handle and not ended. */
+        public int open;
+
+        private @Nullable Runnable afterLast;
+
+        /** Whether a further message would travel alone. The receipt for the one before it may be on its way. A guess on other threads. */
+        protected final boolean sendsAlone() {
+            return open <= 1;
+        }
+
+        /** On the handle's thread: runs the action as soon as none of its messages is open. */
+        public final void afterLastMessage(Runnable action) {
+            if (open > 0) {
+                afterLast = action;
+            } else {
+                action.run();
+            }
+        }
+
+        private void ended() {
+            if (--open == 0 && afterLast != null) {
+                afterLast.run();
+                afterLast = null;
+            }
+        }
+
+        /** Runs on the handle's thread. */
+        public abstract void failed(RoutedMessage message, RequestOutcome.Failure why);
+
+        /** Whether {@code max-queued-requests} applies. */
+        public boolean hasQueueLimit() {
+            return true;
+        }
+    }
+
+    /** What a broadcast, or a traced or intercepted message, has for itself, so that it travels alone. */
+    public record Own(CallContext context, Consumer<RequestOutcome> ending, boolean isBroadcast) {}
+
+    /** The replica that sends it, and the place of the message in a chain of calls. */
+    public record Nesting(NestedCall call, CallChain chain) {}
+
+    private final Object content;
+    private final @Nullable Object sender;
+    public final Source source;
+    public final @Nullable Own own;
+
+    public @Nullable Nesting nesting;
+
+    /** Its place among the messages of its handle, from 1. */
+    public long number;
+
+    public boolean wasProbe;
+
+    public long arrivedNanos;
+
+    /** What {@link WaitingMemory} holds for it; 0 unless it has had to wait. */
+    int heldBytes;
+
+    List<WaitingMemory.Part> heldParts = List.of();
+
+    /** Frees the room that it has had since it was sent; null for none. */
+    private @Nullable Runnable release;
+
+    private volatile boolean hasEnded;
+
+    /** The sender is null unless a classic actor has sent it. */
+    public RoutedMessage(Object content, @Nullable Object sender, Source source, @Nullable Own own) {
+        this.content = content;
+        this.sender = sender;
+        this.source = source;
+        this.own = own;
+    }
+
+    /** To be called before its handle has it. */
+    public RoutedMessage releasing(Runnable atItsEnd) {
+        release = atItsEnd;
+        return this;
+    }
+
+    public Object content() {
+        return content;
+    }
+
+    public @Nullable Object sender() {
+        return sender;
+    }
+
+    public CallContext ownContext() {
+        return own == null ? CallContext.NONE : own.context();
+    }
+
+    /** Whether it went to an actor although all were known to throw. If it fails there, that is Swell's doing. */
+    public boolean wasProbe() {
+        return wasProbe;
+    }
+
+    public boolean isBroadcast() {
+        return own != null && own.isBroadcast();
+    }
+
+    /** A broadcast for a further replica, with the same place in the order. It must end too. */
+    public RoutedMessage copy() {
+        RoutedMessage copy = new RoutedMessage(content, sender, source, new Own(ownContext(), outcome -> {}, true));
+        copy.nesting = nesting;
+        copy.number = number;
+        copy.arrivedNanos = arrivedNanos;
+        source.open++;
+        return copy;
+    }
+
+    /** Whether a later message of its router has gone to any replica. */
+    public boolean isOvertaken() {
+        return source.latestSent > number;
+    }
+
+    public CallChain chain() {
+        return nesting == null ? CallChain.NONE : nesting.chain();
+    }
+
+    /** Whether one request, and one entry in the books, can stand for both. */
+    public boolean isLike(RoutedMessage other) {
+        return own == null && other.own == null && isAwaited() == other.isAwaited() && chain().equals(other.chain());
+    }
+
+    private boolean isAwaited() {
+        return nesting != null && nesting.call().isAwaited();
+    }
+
+    /** To be called once. */
+    public void end(RequestOutcome outcome) {
+        if (outcome instanceof RequestOutcome.Failure failure) {
+            source.failed(this, failure);
+        }
+        if (own != null) {
+            own.ending().accept(outcome);
+        }
+        if (release != null) {
+            release.run();
+        }
+        source.ended();
+        hasEnded = true;
+    }
+
+    /** Thread-safe. */
+    public boolean hasEnded() {
+        return hasEnded;
+    }
+}

@@ -1,0 +1,129 @@
+package io.swell.handle.router;
+
+import akka.actor.DeadLetter;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Adapter;
+import io.swell.handle.actor.HandleLink;
+import io.swell.handle.actor.HandleLog;
+import io.swell.handle.actor.HandleThreads;
+import io.swell.handle.actor.MessageBatch;
+import io.swell.handle.actor.RouterHandle;
+import io.swell.handle.actor.RouterTraits;
+import io.swell.handle.calls.LateCalls;
+import io.swell.handle.queue.RoutedMessage;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.input.TraceLimit;
+import io.swell.shared.lasting.LastingNode;
+import io.swell.shared.protocol.HandleCommand;
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
+import io.swell.shared.trace.CallOrigin;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The routers that share one {@code HandleActor}, and their way to it. Thread-safe. */
+public final class RouterGroup {
+
+    /** With any other error, the actor has had the message. */
+    private static final Set<String> UNDELIVERED = Set.of(
+            HandlerFailed.REQUEST_UNSENDABLE,
+            HandlerFailed.REQUEST_TOO_LARGE,
+            HandlerFailed.REQUEST_UNREADABLE,
+            HandlerFailed.REPLICA_STOPPED,
+            HandlerFailed.TRY_AGAIN);
+
+    public final RouterTraits traits;
+    public final Set<akka.actor.ActorRef> routers = ConcurrentHashMap.newKeySet();
+    public final HandleLink link;
+    private final TraceLimit warnings = new TraceLimit();
+    private @Nullable MessageBatch open;
+
+    public RouterGroup(
+            RouterTraits traits, LastingNode node, Function<DeploymentId, ActorRef<HandleCommand>> newHandle) {
+        this.traits = traits;
+        this.link = new HandleLink(node, node.system(), () -> {
+            LateCalls.get(node.system());
+            ActorRef<HandleCommand> handle = newHandle.apply(traits.deployment());
+            handle.tell(new RouterHandle.Open(traits, routers));
+            return handle;
+        });
+    }
+
+    /** @param isAlone whether its router has no other message open, so that no further one is worth waiting for */
+    void send(RoutedMessage message, boolean isAlone) {
+        add(message, isAlone && traits.owner() == null).forEach(Runnable::run);
+    }
+
+    /** A batch is told under the lock, or a router's next message could overtake the one that it has added to it. */
+    @SuppressWarnings("ReferenceEquality") // the link keeps one object for each actor
+    private synchronized List<Runnable> add(RoutedMessage message, boolean runsHandle) {
+        ActorRef<HandleCommand> handle = link.actor();
+        CallOrigin owner = traits.owner();
+        if (open != null
+                && open.handle == handle
+                && (owner == null || open.nested == null || open.nested.isAwaited() == owner.awaitsCalls())
+                && open.add(message)) {
+            return List.of();
+        }
+        open = new MessageBatch(
+                handle, traits.deployment(), link.nest(owner, traits.deployment(), false), List.of(message), 0);
+        if (runsHandle) {
+            return HandleThreads.tellAndKeepTurn(handle, open);
+        }
+        handle.tell(open);
+        return List.of();
+    }
+
+    /** The next message reaches the handle behind all that it has been told so far. */
+    synchronized void closeBatch() {
+        open = null;
+    }
+
+    /** Counts a failure that its finder reports itself. */
+    void countFailure(String errorType, String why) {
+        RoutedMessage.Source silent = new RoutedMessage.Source() {
+            @Override
+            public void failed(RoutedMessage message, RequestOutcome.Failure reported) {}
+        };
+        link.actor()
+                .tell(new RouterHandle.Undeliverable(
+                        new RoutedMessage(why, null, silent, null),
+                        new HandlerFailed(traits.deployment(), errorType, why)));
+    }
+
+    /** Passes on messages that have waited so long on another node. */
+    public void adopt(List<RoutedMessage> messages, long waitedNanos) {
+        ActorRef<HandleCommand> handle = link.actor();
+        handle.tell(new MessageBatch(handle, traits.deployment(), null, messages, waitedNanos));
+    }
+
+    /** A message that a replica has still runs when its handle stops. */
+    public static boolean isGivenUp(RoutedMessage message, RequestOutcome.Failure failure) {
+        return failure instanceof HandlerFailed failed
+                ? message.wasProbe() || UNDELIVERED.contains(failed.errorType())
+                : !(failure instanceof RequestOutcome.NotRunning && failure.begun());
+    }
+
+    /** Publishes a dead letter in the system of the router. */
+    public void giveUp(Object message, @Nullable Object sender, ActorRef<?> router, ActorSystem<?> system, String why) {
+        akka.actor.ActorRef deadLetters = system.classicSystem().deadLetters();
+        deadLetters.tell(
+                new DeadLetter(
+                        message,
+                        sender instanceof akka.actor.ActorRef known ? known : deadLetters,
+                        Adapter.toClassic(router)),
+                akka.actor.ActorRef.noSender());
+        nextWarning().ifPresent(leftOut -> HandleLog.deadLetter(traits.deployment(), message, why, leftOut));
+    }
+
+    private OptionalLong nextWarning() {
+        synchronized (warnings) {
+            return warnings.next(System.nanoTime());
+        }
+    }
+}

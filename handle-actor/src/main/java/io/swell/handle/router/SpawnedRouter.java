@@ -1,0 +1,240 @@
+package io.swell.handle.router;
+
+import akka.actor.AutoReceivedMessage;
+import akka.actor.DeadLetterSuppression;
+import akka.actor.Deploy;
+import akka.actor.Kill;
+import akka.actor.PoisonPill;
+import akka.actor.Props;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.PreRestart;
+import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.routing.Broadcast;
+import akka.routing.GetRoutees;
+import akka.routing.RouterEnvelope;
+import akka.routing.RouterManagementMesssage;
+import io.swell.handle.CallInterceptor;
+import io.swell.handle.RequestFailure;
+import io.swell.handle.RouterOptions;
+import io.swell.handle.actor.HandleActor;
+import io.swell.handle.actor.HandleThreads;
+import io.swell.handle.actor.RouterHandle;
+import io.swell.handle.calls.InterceptedCall;
+import io.swell.handle.intake.Intake;
+import io.swell.handle.intake.IntakeQueue;
+import io.swell.handle.queue.RoutedMessage;
+import io.swell.handle.queue.WaitingMemory;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.protocol.RequestOutcome.Failure;
+import io.swell.shared.text.Failures;
+import io.swell.shared.trace.CallContext;
+import io.swell.shared.trace.Interceptors;
+import io.swell.shared.trace.Tracing;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The actor that takes the place of a group router. It passes each message on to the {@link HandleActor} of its group. That is no child: like
+ * a group router's, the messages must still arrive if this actor stops right after them.
+ */
+public final class SpawnedRouter extends RoutedMessage.Source {
+
+    private enum Finished implements DeadLetterSuppression {
+        INSTANCE
+    }
+
+    private static final Tracing TRACING = Tracing.ofProcess();
+
+    private final ActorSystem<?> system;
+    private final ActorRef<?> self;
+    private final RouterGroup group;
+    private final List<CallInterceptor> interceptors;
+    private final Predicate<Object> isStopMessage;
+
+    private boolean isFinishing;
+
+    /** Null if the program has chosen the mailbox. */
+    private @Nullable IntakeQueue mailbox;
+
+    /** For a local pool, which opens envelopes itself. */
+    SpawnedRouter(ActorSystem<?> system, ActorRef<?> self, RouterGroup group) {
+        this(system, self, group, _ -> false);
+    }
+
+    private SpawnedRouter(ActorSystem<?> system, ActorRef<?> self, RouterGroup group, Predicate<Object> isStopMessage) {
+        this.isStopMessage = isStopMessage;
+        this.system = system;
+        this.self = self;
+        this.group = group;
+        this.interceptors = Interceptors.get(system).of(CallInterceptor.class);
+    }
+
+    /** It can be spawned any number of times. */
+    public static <M> Behavior<M> create(
+            RouterGroups groups, DeploymentId deployment, RouterOptions options, Predicate<Object> isStopMessage) {
+        return Behaviors.setup(context -> {
+            SpawnedRouter router = new SpawnedRouter(
+                    context.getSystem(),
+                    context.getSelf(),
+                    groups.join(context.getSelf(), deployment, options),
+                    isStopMessage);
+            router.guard(Adapter.toClassic(context), Intake::ofHandles);
+            return Behaviors.receive(
+                    (same, message) -> {
+                        if (message instanceof Finished) {
+                            return Behaviors.stopped();
+                        }
+                        router.onMessage(message, Adapter.toClassic(context).sender());
+                        return Behaviors.same();
+                    },
+                    (same, signal) -> {
+                        if (signal instanceof PostStop || signal instanceof PreRestart) {
+                            groups.leave(router.self, router.group);
+                        }
+                        return Behaviors.same();
+                    });
+        });
+    }
+
+    /** The same router for a classic parent. */
+    public static <M> Props props(Behavior<M> router) {
+        return Adapter.props(() -> router).withMailbox(RouterMailbox.ID).withDeploy(Deploy.local());
+    }
+
+    /** From now on, the messages for this actor count against that memory as soon as they are sent. */
+    void guard(akka.actor.ActorContext actor, Function<ActorSystem<?>, WaitingMemory> memory) {
+        Intake intake = new Intake(group.traits.deployment(), group.link, memory);
+        mailbox = IntakeQueue.install(actor, intake, new IntakeQueue.Owner() {
+            @Override
+            public boolean counts(Object message) {
+                return !(isForRouter(message)
+                        || message instanceof AutoReceivedMessage
+                        || message instanceof DeadLetterSuppression);
+            }
+
+            @Override
+            public void refuse(Object message, akka.actor.ActorRef sender) {
+                group.giveUp(
+                        message,
+                        senderOf(sender),
+                        self,
+                        system,
+                        intake.refusal().message());
+            }
+        });
+    }
+
+    private RoutedMessage routed(Object message, @Nullable Object sender, RoutedMessage.@Nullable Own own) {
+        RoutedMessage routed = new RoutedMessage(message, sender, this, own);
+        return mailbox == null ? routed : routed.releasing(mailbox.takeRoom());
+    }
+
+    private void onMessage(Object message, akka.actor.ActorRef from) {
+        Object sender = senderOf(from);
+        if (message instanceof GetRoutees) {
+            group.link.actor().tell(new HandleActor.ListRoutees(all -> from.tell(all, Adapter.toClassic(self))));
+        } else if (isForRouter(message)) {
+            onEnvelope(message, sender);
+        } else {
+            route(message, sender, false);
+        }
+    }
+
+    @Nullable
+    Object senderOf(akka.actor.@Nullable ActorRef from) {
+        return system.classicSystem().deadLetters().equals(from) ? null : from;
+    }
+
+    private static boolean isForRouter(Object message) {
+        return message instanceof RouterEnvelope || message instanceof RouterManagementMesssage;
+    }
+
+    private void onEnvelope(Object envelope, @Nullable Object sender) {
+        if (!(envelope instanceof Broadcast broadcast)) {
+            refuse(
+                    envelope,
+                    sender,
+                    envelope instanceof RouterEnvelope
+                            ? "any replica may get any message, so the only envelope that a router opens is Broadcast"
+                            : "Swell starts and stops the replicas, so a router takes no commands that change them; use swell scale");
+            return;
+        }
+        Object content = broadcast.message();
+        if (content == null || isForRouter(content)) {
+            refuse(envelope, sender, "a Broadcast must contain a message for the actors");
+        } else if (content instanceof Kill) {
+            refuse(envelope, sender, "the replicas also serve other routers, so a router does not kill them");
+        } else if (content instanceof PoisonPill || isStopMessage.test(content)) {
+            finish();
+        } else {
+            route(content, sender, true);
+        }
+    }
+
+    /** Ends this router after its messages, as a pool ends with its last routee. The replicas serve other routers too, and stay. */
+    private void finish() {
+        isFinishing = true;
+        group.link
+                .actor()
+                .tell(new RouterHandle.Finish(this, () -> self.unsafeUpcast().tell(Finished.INSTANCE)));
+    }
+
+    void refuse(Object message, @Nullable Object sender, String why) {
+        group.countFailure(RequestOutcome.HandlerFailed.REQUEST_UNSENDABLE, why);
+        group.giveUp(message, sender, self, system, why);
+    }
+
+    void route(Object message, @Nullable Object sender, boolean isBroadcast) {
+        if (isFinishing) {
+            refuse(message, sender, "its router was told to stop before it");
+        } else if (!interceptors.isEmpty()) {
+            intercept(message, sender, isBroadcast);
+        } else if (isBroadcast || TRACING.isOn()) {
+            var _ = send(message, sender, isBroadcast, CallContext.random());
+        } else {
+            group.send(routed(message, sender, null), sendsAlone());
+        }
+    }
+
+    private void intercept(Object message, @Nullable Object sender, boolean isBroadcast) {
+        InterceptedCall call = InterceptedCall.run(interceptors, group.traits.deployment(), CallContext.random());
+        call.refusal()
+                .ifPresent(refusal -> group.giveUp(
+                        message, sender, self, system, "an interceptor has refused it: " + Failures.message(refusal)));
+        var _ = call.send(changed -> send(message, sender, isBroadcast, changed)
+                .thenApplyAsync(
+                        outcome -> {
+                            if (outcome instanceof Failure failure) {
+                                throw new RequestFailure(failure, changed.requestId());
+                            }
+                            return outcome;
+                        },
+                        HandleThreads.threadsOf(system)));
+    }
+
+    private CompletableFuture<RequestOutcome> send(
+            Object message, @Nullable Object sender, boolean isBroadcast, CallContext context) {
+        Tracing.Step step = TRACING.call(group.traits.deployment(), context);
+        CompletableFuture<RequestOutcome> ended = new CompletableFuture<>();
+        step.endsWith(ended, outcome -> outcome instanceof Failure failure ? failure.message() : null);
+        group.send(routed(message, sender, new RoutedMessage.Own(step.context(), ended::complete, isBroadcast)), false);
+        return ended;
+    }
+
+    @Override
+    public void failed(RoutedMessage message, Failure why) {
+        if (RouterGroup.isGivenUp(message, why)) {
+            message.ownContext()
+                    .thread()
+                    .run(() -> group.giveUp(message.content(), message.sender(), self, system, why.message()));
+        }
+    }
+}
