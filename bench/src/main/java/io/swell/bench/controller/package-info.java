@@ -1,4 +1,4 @@
-/** Internal. The JVM that runs the controller of a bench. Read {@link io.swell.bench.controller.ControllerMain} first. */
+/** The JVM that runs the controller of a bench. Read {@link io.swell.bench.controller.ControllerMain} first. Internal. */
 @NullMarked
 package io.swell.bench.controller;
 

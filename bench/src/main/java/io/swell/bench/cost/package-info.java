@@ -1,4 +1,4 @@
-/** Internal. Computes the tables of costs in the README and the manual from public loads. */
+/** Computes the tables of costs in the README and the manual from public loads. Internal. */
 @NullMarked
 package io.swell.bench.cost;
 

@@ -1,4 +1,4 @@
-/** Internal. The bench of routers' actors that stay after a surge. */
+/** The bench of routers' actors that stay after a surge. Internal. */
 @NullMarked
 package io.swell.bench.idle;
 

@@ -1,4 +1,4 @@
-/** Internal. Benches of load reports: their cost, and how fast the controller reacts to them. */
+/** Benches of load reports: their cost, and how fast the controller reacts to them. Internal. */
 @NullMarked
 package io.swell.bench.reports;
 

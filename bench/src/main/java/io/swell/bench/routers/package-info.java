@@ -1,4 +1,4 @@
-/** Internal. Swell's router beside Akka's. Begin with {@link io.swell.bench.routers.RouterBench}. */
+/** Swell's router beside Akka's. Begin with {@link io.swell.bench.routers.RouterBench}. Internal. */
 @NullMarked
 package io.swell.bench.routers;
 

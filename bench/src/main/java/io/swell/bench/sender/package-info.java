@@ -1,4 +1,4 @@
-/** Internal. The JVM that emulates many processes. Read {@link io.swell.bench.sender.SenderMain} first. */
+/** The JVM that emulates many processes. Read {@link io.swell.bench.sender.SenderMain} first. Internal. */
 @NullMarked
 package io.swell.bench.sender;
 

@@ -1,4 +1,4 @@
-/** Internal. Runs all kinds of work and faults together on real JVMs, for a long time. */
+/** Runs all kinds of work and faults together on real JVMs, for a long time. Internal. */
 @NullMarked
 package io.swell.bench.soak;
 

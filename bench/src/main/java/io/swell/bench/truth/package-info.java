@@ -1,4 +1,4 @@
-/** Internal. Compares what Swell calls late with the caller's clock. */
+/** Compares what Swell calls late with the caller's clock. Internal. */
 @NullMarked
 package io.swell.bench.truth;
 

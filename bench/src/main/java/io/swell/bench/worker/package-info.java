@@ -1,4 +1,4 @@
-/** Internal. JVMs with real handles and real replicas. Read {@link io.swell.bench.worker.CallNode} first. */
+/** JVMs with real handles and real replicas. Read {@link io.swell.bench.worker.CallNode} first. Internal. */
 @NullMarked
 package io.swell.bench.worker;
 

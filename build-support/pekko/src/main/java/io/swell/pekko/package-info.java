@@ -1,4 +1,4 @@
-/** Internal. The step of the build that turns Swell's sources into those for Apache Pekko. */
+/** The step of the build that turns Swell's sources into those for Apache Pekko. Internal. */
 @NullMarked
 package io.swell.pekko;
 

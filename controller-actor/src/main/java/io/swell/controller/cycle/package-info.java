@@ -1,4 +1,4 @@
-/** Internal. Runs the pure packages in order, alike for the cluster, the simulator and the tests. Read {@code ControlCycle} first. */
+/** Runs the pure packages in order, alike for the cluster, the simulator and the tests. Read {@code ControlCycle} first. Internal. */
 @NullMarked
 package io.swell.controller.cycle;
 

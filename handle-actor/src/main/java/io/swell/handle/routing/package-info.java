@@ -1,7 +1,7 @@
 /**
- * Internal. The decisions of a handle: no Akka, no clock. Read {@link io.swell.handle.queue.Call} and {@link io.swell.handle.queue.Attempt}
+ * The decisions of a handle: no Akka, no clock. Read {@link io.swell.handle.queue.Call} and {@link io.swell.handle.queue.Attempt}
  * first. {@link io.swell.handle.routing.RequestDispatcher} decides when an attempt is sent, {@link io.swell.handle.choice.ReplicaPicker} where to,
- * and {@link io.swell.handle.routing.OngoingRequests} how its call ends.
+ * and {@link io.swell.handle.routing.OngoingRequests} how its call ends. Internal.
  *
  * <p>A handle's call takes these steps. The controller has no part in them, so calls continue while it fails over.
  *

@@ -1,7 +1,7 @@
 /**
- * Internal. HTTP for callers; docs/calls/http.md describes it. {@code Server} listens, a {@code Connection} takes one request after the other and
+ * HTTP for callers; docs/calls/http.md describes it. {@code Server} listens, a {@code Connection} takes one request after the other and
  * keeps the time limits, and an {@code Exchange} routes one request. An {@code IncomingCall} turns its body into a call, and a {@code Responder} or a
- * {@code StreamResponse} turns the reply into the response.
+ * {@code StreamResponse} turns the reply into the response. Internal.
  *
  * <p>{@code Guard} checks the token and the headers before a body is read. If {@code BodyMemory} has none left, the connection stops reading, and the
  * waiting upload counts as load. If the client disconnects, {@code Exchange} cancels the call.

@@ -1,6 +1,6 @@
 /**
- * Internal. The node provider {@code kubernetes}, and the discovery of pods. See
- * docs/start/on-kubernetes.md#kubernetes-in-production.
+ * The node provider {@code kubernetes}, and the discovery of pods. See
+ * docs/start/on-kubernetes.md#kubernetes-in-production. Internal.
  */
 @NullMarked
 package io.swell.kubernetes;

@@ -1,4 +1,4 @@
-/** Internal. Measures how many requests an actor can work on at a time, and how long each keeps it busy. Pure: times are arguments. */
+/** Measures how many requests an actor can work on at a time, and how long each keeps it busy. Pure: times are arguments. Internal. */
 @NullMarked
 package io.swell.replica.pace;
 

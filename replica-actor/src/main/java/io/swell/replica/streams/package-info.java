@@ -1,4 +1,4 @@
-/** Internal. Converts between publishers and code that writes or reads a stream in a loop. */
+/** Converts between publishers and code that writes or reads a stream in a loop. Internal. */
 @NullMarked
 package io.swell.replica.streams;
 

@@ -1,4 +1,4 @@
-/** Internal. The threads on which user code runs. Each deployment has a pool, which borrows {@code SharedThreads}. */
+/** The threads on which user code runs. Each deployment has a pool, which borrows {@code SharedThreads}. Internal. */
 @NullMarked
 package io.swell.replica.threads;
 

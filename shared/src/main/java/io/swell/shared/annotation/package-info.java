@@ -1,4 +1,4 @@
-/** Internal. The annotation that separates internal types from the API. */
+/** The annotation that separates internal types from the API. Internal. */
 @NullMarked
 package io.swell.shared.annotation;
 

@@ -1,4 +1,4 @@
-/** Internal. Balances calls by the CPU load of nodes. Hosts, handles and the simulator share these rules. Pure. */
+/** Balances calls by the CPU load of nodes. Hosts, handles and the simulator share these rules. Pure. Internal. */
 @NullMarked
 package io.swell.shared.balancing;
 

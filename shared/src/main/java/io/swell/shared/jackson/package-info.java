@@ -1,4 +1,4 @@
-/** Internal. The parts of Jackson that Swell needs, but keeps off an application's class path. */
+/** The parts of Jackson that Swell needs, but keeps off an application's class path. Internal. */
 @NullMarked
 package io.swell.shared.jackson;
 

@@ -1,3 +1,3 @@
-/** Internal. Watches the garbage collector of this JVM, whose pauses are waits of its requests. */
+/** Watches the garbage collector of this JVM, whose pauses are waits of its requests. Internal. */
 @org.jspecify.annotations.NullMarked
 package io.swell.shared.pauses;

@@ -1,6 +1,6 @@
 /**
- * Internal. How a request can be followed through all the calls it causes. Begin with {@link io.swell.shared.trace.CallContext}, which goes
- * along with it.
+ * How a request can be followed through all the calls it causes. Begin with {@link io.swell.shared.trace.CallContext}, which goes
+ * along with it. Internal.
  */
 @NullMarked
 package io.swell.shared.trace;

@@ -1,6 +1,6 @@
 /**
- * Internal. Sends requests and answers to other processes, no faster than they can be sent. Read {@link io.swell.shared.transport.PayloadChannel}
- * first.
+ * Sends requests and answers to other processes, no faster than they can be sent. Read {@link io.swell.shared.transport.PayloadChannel}
+ * first. Internal.
  *
  * <p>A request is serialized only for another JVM. It waits in that connection's {@code Outlet} for room in Akka's outbound queue.
  * {@code PackedCallSerializer} writes ordinary requests and responses, and {@code OpenFrames} lets those that queue for one actor share a frame. The

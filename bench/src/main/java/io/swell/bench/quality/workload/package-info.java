@@ -1,4 +1,4 @@
-/** Internal. The loads on which decisions are compared: recorded ones, and generated ones. */
+/** The loads on which decisions are compared: recorded ones, and generated ones. Internal. */
 @NullMarked
 package io.swell.bench.quality.workload;
 

@@ -1,4 +1,4 @@
-/** Internal. Takes in members and reports, and acknowledges them. Read {@code Membership} first, then {@code ReportAnswers}. */
+/** Takes in members and reports, and acknowledges them. Read {@code Membership} first, then {@code ReportAnswers}. Internal. */
 @NullMarked
 package io.swell.controller.cycle.intake;
 

@@ -1,4 +1,4 @@
-/** Internal. Chooses the process that reads each worker's backlog, and finds stalled workers. Read {@code BacklogOffers} first. */
+/** Chooses the process that reads each worker's backlog, and finds stalled workers. Read {@code BacklogOffers} first. Internal. */
 @NullMarked
 package io.swell.controller.cycle.workers;
 

@@ -1,4 +1,4 @@
-/** Internal. Decides which replicas start where, and which go. Read {@code DeploymentReconciler} first, then {@code StartLimit}. */
+/** Decides which replicas start where, and which go. Read {@code DeploymentReconciler} first, then {@code StartLimit}. Internal. */
 @NullMarked
 package io.swell.controller.fleet.planning;
 

@@ -1,6 +1,6 @@
 /**
- * Internal. Decides which routes each process must receive: one update, with the changes only. It sends nothing itself. Read
- * {@link io.swell.controller.fleet.routes.RoutingBook} first. Unacknowledged updates may take 512 KiB for each process, and 32 MiB in all.
+ * Decides which routes each process must receive: one update, with the changes only. It sends nothing itself. Read
+ * {@link io.swell.controller.fleet.routes.RoutingBook} first. Unacknowledged updates may take 512 KiB for each process, and 32 MiB in all. Internal.
  */
 @NullMarked
 package io.swell.controller.fleet.routes;

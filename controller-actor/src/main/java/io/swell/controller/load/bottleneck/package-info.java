@@ -1,4 +1,4 @@
-/** Internal. Finds out whether more replicas bring more answers, and limits those that bring none. Read {@code BottleneckWatch} first. */
+/** Finds out whether more replicas bring more answers, and limits those that bring none. Read {@code BottleneckWatch} first. Internal. */
 @NullMarked
 package io.swell.controller.load.bottleneck;
 

@@ -1,4 +1,4 @@
-/** Internal. Schedules load reports and the controller's cycles. Read {@code ReportRounds} first, then {@code ReportPace}. */
+/** Schedules load reports and the controller's cycles. Read {@code ReportRounds} first, then {@code ReportPace}. Internal. */
 @NullMarked
 package io.swell.controller.load.pace;
 

@@ -1,4 +1,4 @@
-/** Internal. Measures how many calls a replica can take. Pure; start with {@link io.swell.controller.load.slots.Capacity}. */
+/** Measures how many calls a replica can take. Pure; start with {@link io.swell.controller.load.slots.Capacity}. Internal. */
 @NullMarked
 package io.swell.controller.load.slots;
 

@@ -1,4 +1,4 @@
-/** Internal. The throughput, concurrency and response time of a deployment, from its counters. Read {@code ThroughputWindow} first. */
+/** The throughput, concurrency and response time of a deployment, from its counters. Read {@code ThroughputWindow} first. Internal. */
 @NullMarked
 package io.swell.controller.load.throughput;
 

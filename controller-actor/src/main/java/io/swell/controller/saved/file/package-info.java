@@ -1,4 +1,4 @@
-/** Internal. The controller's state on disk, for a restart of all nodes. Read {@code StateFile} first. */
+/** The controller's state on disk, for a restart of all nodes. Read {@code StateFile} first. Internal. */
 @NullMarked
 package io.swell.controller.saved.file;
 

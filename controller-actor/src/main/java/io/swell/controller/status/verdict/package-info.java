@@ -1,4 +1,4 @@
-/** Internal. Compares a server's nodes with those that Swell would have run. Pure. Read {@code ServerVerdict} first. */
+/** Compares a server's nodes with those that Swell would have run. Pure. Read {@code ServerVerdict} first. Internal. */
 @NullMarked
 package io.swell.controller.status.verdict;
 

@@ -1,4 +1,4 @@
-/** Internal. Metrics for Prometheus. Names and meanings are in docs/reference/metrics.md. */
+/** Metrics for Prometheus. Names and meanings are in docs/reference/metrics.md. Internal. */
 @NullMarked
 package io.swell.node.prometheus;
 

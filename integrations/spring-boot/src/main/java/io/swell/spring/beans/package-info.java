@@ -1,4 +1,4 @@
-/** Internal. Puts clients in the place of deployment beans, and manages the instances of their replicas. */
+/** Puts clients in the place of deployment beans, and manages the instances of their replicas. Internal. */
 @NullMarked
 package io.swell.spring.beans;
 

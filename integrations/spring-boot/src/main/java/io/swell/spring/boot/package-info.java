@@ -1,4 +1,4 @@
-/** Internal. Starts a node with an application context, and connects it to the beans. */
+/** Starts a node with an application context, and connects it to the beans. Internal. */
 @NullMarked
 package io.swell.spring.boot;
 

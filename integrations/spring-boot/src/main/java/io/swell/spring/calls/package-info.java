@@ -1,4 +1,4 @@
-/** Internal. Interceptors that carry the caller's context to a replica, and refuse what cannot be carried. */
+/** Interceptors that carry the caller's context to a replica, and refuse what cannot be carried. Internal. */
 @NullMarked
 package io.swell.spring.calls;
 

@@ -1,4 +1,4 @@
-/** Internal. Lets calls in JSON use the validator and the Jackson settings of the application. */
+/** Lets calls in JSON use the validator and the Jackson settings of the application. Internal. */
 @NullMarked
 package io.swell.spring.json;
 

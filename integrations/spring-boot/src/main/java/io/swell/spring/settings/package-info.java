@@ -1,4 +1,4 @@
-/** Internal. Turns Spring's properties into a node's configuration, and describes the keys to editors. */
+/** Turns Spring's properties into a node's configuration, and describes the keys to editors. Internal. */
 @NullMarked
 package io.swell.spring.settings;
 

@@ -1,4 +1,4 @@
-/** Internal. Lets Spring's types and exceptions travel between nodes. */
+/** Lets Spring's types and exceptions travel between nodes. Internal. */
 @NullMarked
 package io.swell.spring.values;
 

@@ -1,4 +1,4 @@
-/** Internal. Health checks of a process, for its supervisor and for load balancers. */
+/** Health checks of a process, for its supervisor and for load balancers. Internal. */
 @NullMarked
 package io.swell.node.health;
 

@@ -1,4 +1,4 @@
-/** Internal. Checks the settings of Akka's remoting. */
+/** Checks the settings of Akka's remoting. Internal. */
 @NullMarked
 package io.swell.node.remoting;
 

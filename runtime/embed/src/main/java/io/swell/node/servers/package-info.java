@@ -1,6 +1,6 @@
 /**
- * Internal. Counts the requests of a web or gRPC server in this JVM, and drains it. Read {@link io.swell.node.servers.CountedServer} first. Such a
- * request passes no actor: the load balancer chooses its node, and that node counts it.
+ * Counts the requests of a web or gRPC server in this JVM, and drains it. Read {@link io.swell.node.servers.CountedServer} first. Such a
+ * request passes no actor: the load balancer chooses its node, and that node counts it. Internal.
  *
  * <ol>
  *   <li>An adapter in the starter or in {@code swell-grpc} reports the request to {@code CountedServer}. {@code OpenRequests} counts it in a

@@ -1,4 +1,4 @@
-/** Internal. Starts the HTTP port, if its module is on the class path. */
+/** Starts the HTTP port, if its module is on the class path. Internal. */
 @NullMarked
 package io.swell.node.services;
 

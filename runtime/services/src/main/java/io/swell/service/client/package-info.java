@@ -1,4 +1,4 @@
-/** Internal. Clients of services, which turn calls of methods into calls of a handle. */
+/** Clients of services, which turn calls of methods into calls of a handle. Internal. */
 @NullMarked
 package io.swell.service.client;
 

@@ -1,4 +1,4 @@
-/** Internal. The return types that methods may have. Begin with {@link io.swell.service.returns.ReturnAdapter}. */
+/** The return types that methods may have. Begin with {@link io.swell.service.returns.ReturnAdapter}. Internal. */
 @NullMarked
 package io.swell.service.returns;
 

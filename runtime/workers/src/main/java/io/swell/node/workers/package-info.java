@@ -1,5 +1,5 @@
 /**
- * Internal. Registers workers, reads backlogs and resizes scale targets. Read {@code BacklogActor} first.
+ * Registers workers, reads backlogs and resizes scale targets. Read {@code BacklogActor} first. Internal.
  *
  * <p>It tells the controller which steps of a job fail, and there {@code JobFlow} decides whether the worker is stalled. In the JVM that reads the
  * backlog, {@code JobWaits} derives waits from the counts. The controller passes it the other JVMs' {@code JobTally}, with their prefetched jobs and

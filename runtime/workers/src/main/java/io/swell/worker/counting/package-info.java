@@ -1,4 +1,4 @@
-/** Internal. Counts long queues for the integrations. */
+/** Counts long queues for the integrations. Internal. */
 @NullMarked
 package io.swell.worker.counting;
 

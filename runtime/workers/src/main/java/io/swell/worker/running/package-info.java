@@ -1,5 +1,5 @@
 /**
- * Internal. Runs the jobs of one replica. Read {@code Jobs} first.
+ * Runs the jobs of one replica. Read {@code Jobs} first. Internal.
  *
  * <ol>
  *   <li>{@code Jobs} polls the queue for as many jobs as the replica has free slots.

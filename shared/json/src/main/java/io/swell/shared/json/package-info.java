@@ -1,4 +1,4 @@
-/** Internal. Reads and writes JSON for callers outside of the cluster, and describes it by schemas and examples. */
+/** Reads and writes JSON for callers outside of the cluster, and describes it by schemas and examples. Internal. */
 @NullMarked
 package io.swell.shared.json;
 

@@ -1,4 +1,4 @@
-/** Internal. Tells the codecs about the JDK's older classes, Scala, Kotlin, Lombok and Avro. */
+/** Tells the codecs about the JDK's older classes, Scala, Kotlin, Lombok and Avro. Internal. */
 @NullMarked
 package io.swell.shared.codec.modules;
 

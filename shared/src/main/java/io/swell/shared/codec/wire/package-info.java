@@ -1,4 +1,4 @@
-/** Internal. The layout of a value's bytes. It knows nothing of classes. */
+/** The layout of a value's bytes. It knows nothing of classes. Internal. */
 @NullMarked
 package io.swell.shared.codec.wire;
 

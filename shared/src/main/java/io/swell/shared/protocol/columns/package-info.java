@@ -1,4 +1,4 @@
-/** Internal. The binary format of load reports. */
+/** The binary format of load reports. Internal. */
 @NullMarked
 package io.swell.shared.protocol.columns;
 

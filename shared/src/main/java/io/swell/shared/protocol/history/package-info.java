@@ -1,4 +1,4 @@
-/** Internal. The last hour of a deployment, as messages carry it: for charts and for replays. */
+/** The last hour of a deployment, as messages carry it: for charts and for replays. Internal. */
 @NullMarked
 package io.swell.shared.protocol.history;
 

@@ -1,4 +1,4 @@
-/** Internal. Encodes users' requests and responses, and decides which classes may be decoded. */
+/** Encodes users' requests and responses, and decides which classes may be decoded. Internal. */
 @NullMarked
 package io.swell.shared.protocol.payload;
 

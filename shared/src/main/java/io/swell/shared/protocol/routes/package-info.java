@@ -1,4 +1,4 @@
-/** Internal. The compact form in which routes are sent. */
+/** The compact form in which routes are sent. Internal. */
 @NullMarked
 package io.swell.shared.protocol.routes;
 

@@ -1,4 +1,4 @@
-/** Internal. What the calls of services and their answers contain. */
+/** What the calls of services and their answers contain. Internal. */
 @NullMarked
 package io.swell.shared.protocol.service;
 

@@ -1,6 +1,6 @@
 /**
- * Internal. {@code swell decide}: one JSON object per line in, one decision per line out. Read
- * {@link io.swell.cli.decide.DecisionLines} first.
+ * {@code swell decide}: one JSON object per line in, one decision per line out. Read
+ * {@link io.swell.cli.decide.DecisionLines} first. Internal.
  */
 @NullMarked
 package io.swell.cli.decide;

@@ -1,5 +1,5 @@
 /**
- * Internal. Finds mistakes in a configuration, a class path and a running cluster. A finding is one line with cause and cure.
+ * Finds mistakes in a configuration, a class path and a running cluster. A finding is one line with cause and cure. Internal.
  */
 @NullMarked
 package io.swell.cli.doctor;

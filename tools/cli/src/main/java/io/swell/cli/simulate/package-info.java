@@ -1,6 +1,6 @@
 /**
- * Internal. The command {@code swell simulate}: from files to contenders, and from results to a table and JSON. No Akka. Read
- * {@link io.swell.cli.simulate.Play} first.
+ * The command {@code swell simulate}: from files to contenders, and from results to a table and JSON. No Akka. Read
+ * {@link io.swell.cli.simulate.Play} first. Internal.
  */
 @NullMarked
 package io.swell.cli.simulate;

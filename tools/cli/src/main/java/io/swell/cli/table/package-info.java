@@ -1,4 +1,4 @@
-/** Internal. Reads traces from tables and recordings. Read {@link io.swell.cli.table.TraceFiles} first. */
+/** Reads traces from tables and recordings. Read {@link io.swell.cli.table.TraceFiles} first. Internal. */
 @NullMarked
 package io.swell.cli.table;
 

@@ -1,5 +1,5 @@
 /**
- * Internal. Tables and numbers as text. Pure: no clock, no terminal, no Akka. Read {@link io.swell.cli.text.TextTable} first.
+ * Tables and numbers as text. Pure: no clock, no terminal, no Akka. Read {@link io.swell.cli.text.TextTable} first. Internal.
  */
 @NullMarked
 package io.swell.cli.text;

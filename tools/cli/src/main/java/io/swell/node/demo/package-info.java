@@ -1,4 +1,4 @@
-/** Internal. The handler that sample configurations name, and its messages. */
+/** The handler that sample configurations name, and its messages. Internal. */
 @NullMarked
 package io.swell.node.demo;
 

@@ -1,4 +1,4 @@
-/** Internal. Makes requests of counted load, such as a recording or the history of a controller. No Akka. */
+/** Makes requests of counted load, such as a recording or the history of a controller. No Akka. Internal. */
 @NullMarked
 package io.swell.simulator.trace;
 

@@ -1,4 +1,4 @@
-/** Internal. Access to the endpoint: tokens, the token file, and the rights of their holders. */
+/** Access to the endpoint: tokens, the token file, and the rights of their holders. Internal. */
 @NullMarked
 package io.swell.node.management.access;
 

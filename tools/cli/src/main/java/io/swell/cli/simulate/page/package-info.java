@@ -1,5 +1,5 @@
 /**
- * Internal. A simulation's results as one self-contained HTML page. No Akka. Read {@link io.swell.cli.simulate.page.Page} first.
+ * A simulation's results as one self-contained HTML page. No Akka. Read {@link io.swell.cli.simulate.page.Page} first. Internal.
  */
 @NullMarked
 package io.swell.cli.simulate.page;

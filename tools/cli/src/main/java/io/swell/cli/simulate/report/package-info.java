@@ -1,5 +1,5 @@
 /**
- * Internal. The results of a simulation, as text and as JSON. No Akka. Read {@link io.swell.cli.simulate.report.Report} first.
+ * The results of a simulation, as text and as JSON. No Akka. Read {@link io.swell.cli.simulate.report.Report} first. Internal.
  */
 @NullMarked
 package io.swell.cli.simulate.report;
