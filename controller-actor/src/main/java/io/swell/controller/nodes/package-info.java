@@ -2,7 +2,7 @@
  * Orders nodes: decides which ones the pools add and remove. Pure except for {@code providers}; times are monotonic microseconds. Read
  * {@link io.swell.controller.nodes.NodePlanner} first, then {@code machines}, {@code planning} and {@code accounting}, each of which uses only those
  * before it. {@code ReasonText} has the words for why a node must go ({@code RetireReason}), why it stays ({@code StayReason}), and why no pool saves
- * now ({@code HoldReason}). A node's life: Internal.
+ * now ({@code HoldReason}). Internal. A node's life:
  *
  * <ol>
  *   <li>{@code Layout} finds no room for a replica. The {@code Pool} notes an order, and {@code ProviderLine} says when the provider is called.

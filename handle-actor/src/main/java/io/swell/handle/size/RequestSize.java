@@ -33,7 +33,7 @@ public final class RequestSize {
 
     private RequestSize() {}
 
-    /** @param isCounted whether an object is a {@link Part} of another request */
+    /** The predicate says whether an object is counted already, as a {@link Part} of another request. */
     public static Size of(Object request, Predicate<Object> isCounted) {
         RequestSize walk = new RequestSize();
         try {

@@ -81,7 +81,7 @@ public final class ReplicaLog {
         LOGGER.debug("Ignored a repeated request that is running. replica={} requestId={}", source, requestId);
     }
 
-    /** @param leftOut failures since the last one that was logged */
+    /** It names how many failures were left out since the last one that was logged. */
     public void handlerFailed(CallContext call, long leftOut, Throwable failure) {
         if (Delivery.isNoReply(failure)) { // its stack trace would be Swell's
             undeliverable("A request is unfinished", call.requestId(), leftOut, Failures.message(failure));
@@ -93,7 +93,7 @@ public final class ReplicaLog {
                 failure);
     }
 
-    /** @param leftOut failures since the last one that was logged */
+    /** It names how many failures were left out since the last one that was logged. */
     public void undeliverable(String event, String requestId, long leftOut, String why) {
         LOGGER.warn(
                 "{}. replica={} requestId={} failuresNotLogged={} why={}",

@@ -42,7 +42,7 @@ public record SpawningContext(
         ActorRef<HostCommand> host)
         implements ReplicaContext, SpareThreads.Owner {
 
-    /** @param host receives a message when user code records its first metric */
+    /** The host receives a message when user code records its first metric. */
     public static SpawningContext of(
             ReplicaId replica,
             ReplicaSpec spec,

@@ -49,7 +49,7 @@ public final class WatchedReplyTo extends ForwardingRef {
         return ref instanceof RemoteActorRef remote ? of(remote, replies, null) : ref;
     }
 
-    /** @param onReply gets the error that a reply reports, or null; replies that come together may each call it */
+    /** Tells {@code onReply} the error that a reply reports, or null. Replies that come together may each call it. */
     public static <R> ActorRef<R> of(
             ActorRef<R> original, ReplyWay replies, @Nullable Consumer<@Nullable Throwable> onReply) {
         return Adapter.toTyped(of(Adapter.toClassic(original), replies, onReply));

@@ -35,7 +35,7 @@ public final class Fitness {
         this.needsReplacing = needsReplacing;
     }
 
-    /** @param why empty if no request hangs any more */
+    /** The reason is empty if no request hangs any more. */
     public synchronized void requestsHang(String why) {
         hang = why;
         tell();
