@@ -131,6 +131,7 @@ class SeedNodesTest {
         return ActorTestKit.create("swell", NodeMain.withDefaults(ConfigFactory.parseString("""
                                 akka.remote.artery.canonical.port = 0
                                 akka.coordinated-shutdown.exit-jvm = off
+                swell.cluster.private-network = true
                                 akka.actor.typed.extensions = [] # the tests start the actor
                                 """)));
     }

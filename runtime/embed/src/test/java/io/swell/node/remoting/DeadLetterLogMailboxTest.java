@@ -23,7 +23,7 @@ final class DeadLetterLogMailboxTest {
                 include "swell-node.conf"
                 akka.actor { provider = local, typed.extensions = [] }
                 """)));
-        Logger ofAkka = (Logger) LoggerFactory.getLogger("akka.actor");
+        Logger ofAkka = (Logger) LoggerFactory.getLogger(ActorSystem.class.getPackageName());
         ofAkka.setLevel(Level.INFO);
         try (LoggedLines log = new LoggedLines()) {
             await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
