@@ -39,6 +39,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.NearestKey;
 import io.swell.shared.json.JsonMappers;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.threads.DefaultThreads;
 import io.swell.shared.trace.Interceptors;
 import io.swell.value.ValueModule;
 import io.swell.worker.QueueConsumer;
@@ -248,7 +249,7 @@ public final class NodeBuilder {
     }
 
     private void warnLater(ActorSystem<?> system) {
-        system.scheduler().scheduleOnce(START_WARNING_DELAY, this::warnIfNotStarted, system.executionContext());
+        system.scheduler().scheduleOnce(START_WARNING_DELAY, this::warnIfNotStarted, DefaultThreads.context(system));
     }
 
     /** A process that only runs replicas never calls {@link Swell#get}, which would report it. */

@@ -5,7 +5,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
-import akka.actor.typed.Props;
 import akka.actor.typed.Scheduler;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.AskPattern;
@@ -19,6 +18,7 @@ import akka.japi.function.Function;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.probes.DataCenter;
 import io.swell.shared.protocol.ControllerCommand;
+import io.swell.shared.threads.DefaultThreads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -81,7 +81,8 @@ public final class ControllerData implements Extension {
         ReplicatorSettings kept = saved.map(it -> settings.withDurableKeys(Set.of("*"))
                         .withDurableStoreProps(StateStore.props(it, self, store::obtrudeValue)))
                 .orElse(settings);
-        this.replicator = system.systemActorOf(Replicator.behavior(kept), "swell-controller-data", Props.empty());
+        this.replicator =
+                system.systemActorOf(Replicator.behavior(kept), "swell-controller-data", DefaultThreads.props());
         this.quorum = Quorum.start(system);
         this.handover = new StateHandover(system, replicator, quorum);
     }

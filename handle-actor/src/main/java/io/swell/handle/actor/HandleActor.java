@@ -22,6 +22,7 @@ import io.swell.handle.reports.MetricsPusherActor;
 import io.swell.handle.routing.OngoingRequests;
 import io.swell.handle.routing.ReplicaReplies;
 import io.swell.handle.routing.RequestDispatcher;
+import io.swell.handle.routing.Seats;
 import io.swell.handle.size.RequestSize;
 import io.swell.shared.config.HandleSettings;
 import io.swell.shared.id.HandleId;
@@ -63,6 +64,9 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>Count.</b> {@link OngoingRequests} counts waiting and running calls in a {@link LoadMeter}. The handle registers that meter with
  *       its JVM's {@link MetricsPusherActor}, which reports it to the controller.
  * </ol>
+ *
+ * <p>The actors of this JVM take the messages of routers themselves, at their {@link Seats}. They run this code on their own threads, so it
+ * holds the monitor of its {@code OngoingRequests}.
  *
  * <p>If it ends, its callers receive a failure and its slots are released; answers of replicas are ignored then.
  */
@@ -160,6 +164,9 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     /** Akka's pool takes messages until the heap is full. So a local pool refuses them only when that is near, at three quarters. */
     private static final WaitingMemory MEMORY_OF_POOLS = new WaitingMemory(
             Runtime.getRuntime().maxMemory(), request -> RequestSize.of(request, HandleActor.MEMORY_OF_POOLS::holds));
+
+    /** Akka's scheduler rounds it up to its tick, of 10 ms by default. */
+    private static final Duration NEXT_TICK = Duration.ofMillis(1);
 
     private static final String LEAVING = "this process is leaving";
 
@@ -259,10 +266,26 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         if (command instanceof PackedCalls.Arrived frame) {
             return onFrame(frame);
         }
-        long now = nanoTime.getAsLong();
-        if (router != null) {
-            router.takeGathered(now);
+        synchronized (ongoing) {
+            long now = nanoTime.getAsLong();
+            if (router != null) {
+                router.catchUp(command != RouterHandle.Signal.MESSAGES_ARRIVED, refusal(), now);
+            }
+            if (!apply(command, now)) {
+                return Behaviors.unhandled();
+            }
+            afterEvent(now);
+            return closed
+                            && (router == null || !router.owesHandOver())
+                            && ongoing.unanswered() == 0
+                            && !ongoing.hasStreams()
+                    ? Behaviors.stopped()
+                    : this;
         }
+    }
+
+    /** Returns whether it is a message for this handle. */
+    private boolean apply(HandleCommand command, long now) {
         // Cases are tried in order, so the frequent ones come first.
         switch (command) {
             case HandleCommand.Call call -> onCall(call, null, now);
@@ -288,11 +311,16 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             }
             case DirectoryNotice notice -> onNotice(notice, now);
             case HandleCommand.Local _ -> {
-                return Behaviors.unhandled();
+                return false;
             }
         }
+        return true;
+    }
+
+    private void afterEvent(long now) {
         if (router != null) {
             router.advance(now);
+            router.routing().reviewSeats(refusal().isEmpty());
         }
         if (pool != null) {
             pool.noteWaiting(ongoing);
@@ -305,12 +333,42 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         }
         dispatcher.nextDue().ifPresent(due -> timer.fireBy(due, now));
         reportIfAllAreAnswered();
-        return closed
-                        && (router == null || !router.owesHandOver())
-                        && ongoing.unanswered() == 0
-                        && !ongoing.hasStreams()
-                ? Behaviors.stopped()
-                : this;
+    }
+
+    /** What local actors need of a handle of routers, on their own threads. */
+    private final class ForSeats implements Seats.Handle {
+        private final ActorRef<HandleCommand> self = getContext().getSelf();
+
+        @Override
+        public void wake() {
+            self.tell(RouterHandle.Signal.LOOK);
+        }
+
+        @Override
+        public void planTick() {
+            try {
+                getContext().scheduleOnce(NEXT_TICK, self, RouterHandle.Signal.TICK);
+            } catch (IllegalStateException systemHasEnded) {
+                // The handle stops with it.
+            }
+        }
+
+        @Override
+        public void apply(HandleCommand answer, long now) {
+            HandleActor.this.apply(answer, now);
+        }
+
+        @Override
+        public void catchUp(long now) {
+            RouterHandle its = Objects.requireNonNull(router);
+            if (closed || its.isStopping()) {
+                wake();
+                return;
+            }
+            its.catchUp(true, refusal(), now);
+            dispatcher.slotFreed(now);
+            afterEvent(now);
+        }
     }
 
     private Behavior<HandleCommand> onFrame(PackedCalls.Arrived frame) {
@@ -372,7 +430,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             case Refused refused -> ongoing.countRefused(refused.count().getAndSet(0), now);
             case Outside wait -> ongoing.waitsOutside(wait == Outside.BEGINS, now);
             case RouterHandle.Open open -> {
-                router = new RouterHandle(getContext(), ongoing, dispatcher, open);
+                router = new RouterHandle(getContext(), ongoing, dispatcher, open, new ForSeats(), now);
                 hasOwner = open.traits().owner() != null;
             }
             case LocalPoolHandle.Open open -> {
@@ -450,7 +508,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         replicaMessages.use(changed.routes());
         dispatcher.use(changed.routes().replicas());
         if (router != null) {
-            router.routing().forgetEndedReplicas();
+            router.routing().followRoutes(now);
         }
         ongoing.whyNotRunning().ifPresent(why -> {
             if (ongoing.hasWaiting()) {
@@ -491,16 +549,22 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     }
 
     private Behavior<HandleCommand> onPostStop() {
+        synchronized (ongoing) {
+            stop();
+        }
+        return this;
+    }
+
+    private void stop() {
         if (router == null) { // a router's messages run on at their replicas, or are logged as dead letters
             HandleLog.stopped(id, ongoing.unanswered());
         } else {
-            router.stop(nanoTime.getAsLong());
+            router.stop(refusal(), nanoTime.getAsLong());
         }
         timer.cancel();
         dispatcher.stop(
                 begun -> new NotRunning(id.deployment(), "the handle has stopped", begun), nanoTime.getAsLong());
         reportIfAllAreAnswered();
-        return this;
     }
 
     private RunningReplicas replicas() {

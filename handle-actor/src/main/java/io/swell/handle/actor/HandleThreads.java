@@ -3,8 +3,6 @@ package io.swell.handle.actor;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
-import akka.actor.typed.Extension;
-import akka.actor.typed.ExtensionId;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
 import akka.dispatch.DispatcherConfigurator;
@@ -14,25 +12,22 @@ import akka.dispatch.ExecutorServiceFactory;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.shared.protocol.HandleCommand;
+import io.swell.shared.threads.DefaultThreads;
+import io.swell.shared.threads.SharedExecutor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Akka dispatcher on which the actors of handles run. It runs them on the threads of the default dispatcher, and then, outside of
+ * The Akka dispatcher on which the actors of handles run. It runs them on the {@link DefaultThreads}, and then, outside of
  * the actor, lets the same thread complete the futures of the calls that were answered. That saves waking another thread for each
  * call, its most expensive step. Code that a caller has chained to its future still blocks neither the handle nor other callers.
  */
 public final class HandleThreads {
-
-    /** If this dispatcher is configured, it takes the place of the default one, which is then too small for code that may block. */
-    public static final String CALLERS = "akka.actor.swell-callers-dispatcher";
 
     private static final String ID = "swell-handle-dispatcher";
     private static final ThreadLocal<@Nullable MailboxRun> CURRENT = new ThreadLocal<>();
@@ -44,18 +39,6 @@ public final class HandleThreads {
     private static final Map<String, Object> SETTINGS =
             Map.of("id", ID, "throughput", 100, "throughput-deadline-time", "1ms");
 
-    private record Pool(Executor threads) implements Extension {}
-
-    private static final ExtensionId<Pool> POOL = new ExtensionId<>() {
-        @Override
-        public Pool createExtension(ActorSystem<?> system) {
-            return new Pool(
-                    system.settings().config().hasPath(CALLERS)
-                            ? system.dispatchers().lookup(DispatcherSelector.fromConfig(CALLERS))
-                            : system.executionContext());
-        }
-    };
-
     private HandleThreads() {}
 
     /** Adds the dispatcher to the system, and returns the props of a handle that uses it. */
@@ -65,7 +48,8 @@ public final class HandleThreads {
         ExecutorServiceConfigurator executor = new ExecutorServiceConfigurator(config, dispatchers.prerequisites()) {
             @Override
             public ExecutorServiceFactory createExecutorServiceFactory(String id, ThreadFactory unused) {
-                return () -> new Borrowed(threadsOf(system));
+                Executor threads = threadsOf(system);
+                return () -> new SharedExecutor(mailbox -> run(mailbox, threads));
             }
         };
         dispatchers.registerConfigurator(ID, new DispatcherConfigurator(config, dispatchers.prerequisites()) {
@@ -78,7 +62,7 @@ public final class HandleThreads {
     }
 
     public static Executor threadsOf(ActorSystem<?> system) {
-        return POOL.apply(system).threads();
+        return DefaultThreads.of(system);
     }
 
     /** Tells a handle something. If that was idle, returns its turn, which the caller must run; that saves waking a thread. */
@@ -100,6 +84,15 @@ public final class HandleThreads {
             threads.execute(code);
         } else {
             turn.callers.add(code);
+        }
+    }
+
+    private static void run(Runnable mailbox, Executor threads) {
+        List<Runnable> kept = KEPT.get();
+        if (kept == null) {
+            threads.execute(new MailboxRun(mailbox, threads));
+        } else {
+            kept.add(new MailboxRun(mailbox, threads));
         }
     }
 
@@ -135,48 +128,6 @@ public final class HandleThreads {
             for (; next < callers.size(); next = taken.getAndIncrement()) {
                 callers.get(next).run();
             }
-        }
-    }
-
-    /** Threads of another dispatcher, which also ends them. */
-    private static final class Borrowed extends AbstractExecutorService {
-        private final Executor threads;
-
-        Borrowed(Executor threads) {
-            this.threads = threads;
-        }
-
-        @Override
-        public void execute(Runnable mailbox) {
-            List<Runnable> kept = KEPT.get();
-            if (kept == null) {
-                threads.execute(new MailboxRun(mailbox, threads));
-            } else {
-                kept.add(new MailboxRun(mailbox, threads));
-            }
-        }
-
-        @Override
-        public void shutdown() {}
-
-        @Override
-        public List<Runnable> shutdownNow() {
-            return List.of();
-        }
-
-        @Override
-        public boolean isShutdown() {
-            return false;
-        }
-
-        @Override
-        public boolean isTerminated() {
-            return false;
-        }
-
-        @Override
-        public boolean awaitTermination(long timeout, TimeUnit unit) {
-            return false;
         }
     }
 }

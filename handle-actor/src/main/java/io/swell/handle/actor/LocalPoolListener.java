@@ -2,7 +2,7 @@ package io.swell.handle.actor;
 
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 
-/** What a handle tells its local pool. Its methods run on the handle's thread. */
+/** What a handle tells its local pool. Its methods run under the handle's lock. */
 public interface LocalPoolListener {
 
     /** They have {@link RoutingLimits#localPools}. */

@@ -25,14 +25,21 @@ import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.ValueTooLarge;
 import io.swell.shared.protocol.payload.WireFormat;
+import io.swell.shared.protocol.runs.LocalActor;
+import io.swell.shared.protocol.runs.LocalActor.Taker;
+import io.swell.shared.transport.LocalActors;
 import io.swell.shared.transport.Passage;
 import io.swell.shared.transport.PayloadChannel;
 import io.swell.shared.transport.Peer;
 import java.io.NotSerializableException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +56,9 @@ final class ReplicaMessages implements ReplicaSender {
     private final PayloadChannel channel;
     private final LongSupplier nanoTime;
     private final ActorRef<HandleCommand> self;
+    private final LocalActors localActors;
     private Routes routes = Routes.NOT_KNOWN_YET;
+    private Map<ReplicaId, Taker> takers = Map.of();
 
     /** What {@link #pack} has made for the next request. */
     private @Nullable Payload packed;
@@ -68,6 +77,7 @@ final class ReplicaMessages implements ReplicaSender {
         this.format = PayloadFormat.get(context.getSystem());
         this.channel = PayloadChannel.get(context.getSystem());
         this.self = context.getSelf();
+        this.localActors = LocalActors.of(context.getSystem());
     }
 
     /** The messages of a local pool are never copied, not even in tests. */
@@ -120,26 +130,14 @@ final class ReplicaMessages implements ReplicaSender {
                 }
             }
 
-            long requestId = attempt.id();
-            Optional<Routed> routed = call.isMessage()
-                    ? Optional.of(new OutgoingRun(call.run().messages())
-                            .routed(attempt.afterId(), attempt.isForced(), carriesState(call)))
-                    : Optional.empty();
-            Passage passage = channel.send(
-                    bytes,
-                    () -> new Execute(
-                            requestId,
-                            payload,
-                            routed.isEmpty()
-                                    ? Duration.ofNanos(call.remainingNanos(nanoTime.getAsLong()))
-                                    : NO_DEADLINE,
-                            self,
-                            1 + waitedNanos / 1_000,
-                            nextWaitedNanos == 0 ? 0 : 1 + nextWaitedNanos / 1_000,
-                            call.context(),
-                            attempt.isRepeat() ? call.chain().again() : call.chain(),
-                            routed),
-                    replica);
+            Supplier<Execute> request = requestOf(attempt, payload, waitedNanos, nextWaitedNanos);
+            Taker taker = takers.isEmpty() || !call.isMessage()
+                    ? null
+                    : takers.get(attempt.replica().replica());
+            if (taker != null && taker.take(request.get())) {
+                return Optional.empty();
+            }
+            Passage passage = channel.send(bytes, request, replica);
             if (passage != null) {
                 attempt.travels(passage);
             }
@@ -147,6 +145,62 @@ final class ReplicaMessages implements ReplicaSender {
         } catch (Throwable e) { // also from the request's own methods, such as equals: the handle must go on
             return Optional.of(unsendable(call, e));
         }
+    }
+
+    /** It is made when it leaves, since its deadline counts from then. */
+    private Supplier<Execute> requestOf(Attempt attempt, Payload payload, long waitedNanos, long nextWaitedNanos) {
+        Call call = attempt.call();
+        long requestId = attempt.id();
+        Optional<Routed> routed = call.isMessage()
+                ? Optional.of(new OutgoingRun(call.run().messages())
+                        .routed(attempt.afterId(), attempt.isForced(), carriesState(call)))
+                : Optional.empty();
+        return () -> new Execute(
+                requestId,
+                payload,
+                routed.isEmpty() ? Duration.ofNanos(call.remainingNanos(nanoTime.getAsLong())) : NO_DEADLINE,
+                self,
+                1 + waitedNanos / 1_000,
+                nextWaitedNanos == 0 ? 0 : 1 + nextWaitedNanos / 1_000,
+                call.context(),
+                attempt.isRepeat() ? call.chain().again() : call.chain(),
+                routed);
+    }
+
+    @Override
+    public @Nullable Taker join(ReplicaId replica, LocalActor.Seat seat) {
+        LocalActor actor = localActors.find(replica);
+        if (actor == null) {
+            return null;
+        }
+        takers = takers.isEmpty() ? new HashMap<>() : takers;
+        return takers.computeIfAbsent(replica, _ -> actor.join(self, seat));
+    }
+
+    @Override
+    public void leave(ReplicaId replica) {
+        Objects.requireNonNull(takers.remove(replica)).leave();
+    }
+
+    @Override
+    public Optional<HandleCommand> adopt(Attempt attempt) {
+        ReplicaId replica = attempt.replica().replica();
+        Execute request = requestOf(attempt, Payload.of(attempt.call().firstContent()), 0, 0)
+                .get();
+        return Objects.requireNonNull(takers.get(replica)).adopt(request)
+                ? Optional.empty()
+                : Optional.of(new HandleCommand.RequestFailed(
+                        attempt.id(),
+                        HandlerFailed.REPLICA_STOPPED,
+                        "replica " + replica + " ended while it had the request",
+                        false,
+                        false,
+                        Optional.empty()));
+    }
+
+    @Override
+    public boolean copiesLocally() {
+        return format.copiesLocalValues() && !isOfLocalPool;
     }
 
     private boolean carriesState(Call message) {

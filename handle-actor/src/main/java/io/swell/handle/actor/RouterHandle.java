@@ -1,6 +1,7 @@
 package io.swell.handle.actor;
 
 import akka.Done;
+import akka.actor.DeadLetterSuppression;
 import akka.actor.Identify;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
@@ -8,9 +9,11 @@ import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
 import akka.pattern.Patterns;
 import io.swell.handle.queue.RoutedMessage;
+import io.swell.handle.routing.Arrivals;
 import io.swell.handle.routing.MessageRouting;
 import io.swell.handle.routing.OngoingRequests;
 import io.swell.handle.routing.RequestDispatcher;
+import io.swell.handle.routing.Seats;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.trace.CallContext;
@@ -26,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class RouterHandle {
 
     sealed interface Command extends HandleCommand.Local
-            permits MessageBatch,
+            permits Pass,
                     Finish,
                     Undeliverable,
                     CaughtUp,
@@ -36,7 +39,11 @@ public final class RouterHandle {
                     Signal {}
 
     /** The first message of the handle. Routers join and leave the set later. */
-    public record Open(RouterTraits traits, Set<akka.actor.ActorRef> routers) implements HandleActor.Own {}
+    public record Open(RouterTraits traits, Set<akka.actor.ActorRef> routers, Arrivals arrivals)
+            implements HandleActor.Own {}
+
+    /** Ends a {@linkplain Arrivals#hold hold} of the arrivals. */
+    public record Pass(Runnable release) implements Command, DeadLetterSuppression {}
 
     /** Asks to run the action once the router's earlier messages have ended. */
     public record Finish(RoutedMessage.Source router, Runnable action) implements Command {}
@@ -52,7 +59,12 @@ public final class RouterHandle {
     /** An order whose messages have left, and which waits for the replies up to that piece. */
     private record HandedOver(ActorRef<Done> replyTo, long pieceId) {}
 
-    private enum Signal implements Command {
+    public enum Signal implements Command, DeadLetterSuppression {
+        /** A router has added to the {@link Arrivals}. */
+        MESSAGES_ARRIVED,
+        /** A local actor has news. */
+        LOOK,
+        TICK,
         PATIENCE_IS_OVER,
         TRY_AGAIN
     }
@@ -67,7 +79,10 @@ public final class RouterHandle {
 
     private final ActorContext<HandleCommand> context;
     private final OngoingRequests ongoing;
+    private final RequestDispatcher dispatcher;
     private final MessageRouting routing;
+    private final Arrivals arrivals;
+    private final Seats seats;
     private final List<ActorRef<Done>> awaitingHandOver = new ArrayList<>(0);
 
     private final List<HandedOver> handedOver = new ArrayList<>(0);
@@ -76,18 +91,23 @@ public final class RouterHandle {
     private HandleActor.@Nullable PassOnBacklog passingOn;
     private @Nullable BacklogTransfer transfer;
 
-    /** Stays open until the handle's next message. A handle that keeps up would else be woken for runs of a few (Nagle's algorithm). */
-    private @Nullable MessageBatch gathering;
-
     private boolean isHandingOver;
     private boolean triesAgain;
     private int catchingUp;
 
     RouterHandle(
-            ActorContext<HandleCommand> context, OngoingRequests ongoing, RequestDispatcher dispatcher, Open open) {
+            ActorContext<HandleCommand> context,
+            OngoingRequests ongoing,
+            RequestDispatcher dispatcher,
+            Open open,
+            Seats.Handle handle,
+            long now) {
         this.context = context;
         this.ongoing = ongoing;
         this.routing = new MessageRouting(dispatcher, open.traits().timeoutNanos(), CallContext::random);
+        this.dispatcher = dispatcher;
+        this.arrivals = open.arrivals();
+        this.seats = routing.seatLocalActors(arrivals, handle, now);
         this.traits = open.traits();
         this.routers = open.routers();
         ServiceKey<?> key = open.traits().key();
@@ -103,7 +123,17 @@ public final class RouterHandle {
     /** @param refusal why the handle takes no messages; empty if it does */
     void onCommand(Command command, Optional<RequestOutcome.Failure> refusal, long now) {
         switch (command) {
-            case MessageBatch batch -> onBatch(batch, refusal, now);
+            case Signal.MESSAGES_ARRIVED -> onArrivals(refusal, now);
+            case Signal.LOOK -> dispatcher.slotFreed(now);
+            case Signal.TICK -> {
+                seats.tick(now);
+                takeArrivals(refusal, now); // a router may have relied on an actor until now
+                dispatcher.slotFreed(now);
+            }
+            case Pass pass -> {
+                pass.release().run();
+                takeArrivals(refusal, now);
+            }
             case Finish finish -> finish.router().afterLastMessage(finish.action());
             case Undeliverable it -> routing.fail(it.message(), it.why(), now);
             case CaughtUp caughtUp -> onCaughtUp(caughtUp.order());
@@ -123,26 +153,41 @@ public final class RouterHandle {
         }
     }
 
-    private void onBatch(MessageBatch batch, Optional<RequestOutcome.Failure> refusal, long now) {
-        if (refusal.isPresent()) {
-            routing.reject(batch.take(), refusal.get(), now);
-            return;
-        }
-        gathering = batch;
-        if (routing.expectsAnswerSoon() && !isHandingOver) {
+    /** They gather until the next event if that is near. A handle that keeps up would else be woken for runs of a few (Nagle's algorithm). */
+    private void onArrivals(Optional<RequestOutcome.Failure> refusal, long now) {
+        if (refusal.isEmpty() && routing.expectsAnswerSoon() && !isHandingOver) {
             tryAgainSoon();
         } else {
-            takeGathered(now);
+            takeArrivals(refusal, now);
         }
     }
 
-    /** To be called before each message of the handle. */
-    void takeGathered(long now) {
-        MessageBatch batch = gathering;
-        if (batch != null) {
-            gathering = null;
-            routing.route(batch.take(), batch.nested, now - batch.waitedNanos, now);
+    /** To be called before each event: takes in what local actors and routers have done since the last one. */
+    void catchUp(boolean withArrivals, Optional<RequestOutcome.Failure> refusal, long now) {
+        seats.applyAnswers(now);
+        routing.routeLeftovers(now);
+        if (withArrivals) {
+            takeArrivals(refusal, now);
         }
+    }
+
+    private void takeArrivals(Optional<RequestOutcome.Failure> refusal, long now) {
+        for (Arrivals.Batch batch = arrivals.poll(); batch != null; batch = arrivals.poll()) {
+            if (refusal.isPresent()) {
+                routing.reject(batch.messages, refusal.get(), now);
+            } else {
+                routing.route(batch.messages, batch.nested, batch.arrivedBy(now), now);
+            }
+            if (batch.arrivedBy(now) == now) { // routers may add as fast as it takes
+                context.getSelf().tell(Signal.LOOK);
+                return;
+            }
+        }
+    }
+
+    /** Whether {@link #advance} may need the actor's context, which other threads must not use. */
+    boolean isStopping() {
+        return passingOn != null || isHandingOver || transfer != null || !awaitingHandOver.isEmpty();
     }
 
     private <T> void subscribe(ServiceKey<T> key) {
@@ -179,8 +224,11 @@ public final class RouterHandle {
     }
 
     /** The handle has stopped. */
-    void stop(long now) {
-        takeGathered(now);
+    void stop(Optional<RequestOutcome.Failure> refusal, long now) {
+        catchUp(true, refusal, now);
+        RequestOutcome why = new RequestOutcome.NotRunning(traits.deployment(), "the handle has stopped");
+        arrivals.close().forEach(message -> message.end(why));
+        seats.close(now);
         if (transfer != null) {
             transfer.giveUp(now);
         }

@@ -7,18 +7,17 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
-import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.StatusReply;
 import io.swell.handle.ActorHandle;
 import io.swell.handle.RequestFailure;
 import io.swell.handle.actor.HandleActor;
-import io.swell.handle.actor.MessageBatch;
 import io.swell.handle.actor.RouterHandle;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.threads.DefaultThreads;
 import io.swell.shared.transport.DeadLetterFilter;
 import java.util.Collections;
 import java.util.Map;
@@ -45,8 +44,8 @@ public final class LateCalls implements Extension {
     private final Map<akka.actor.ActorRef, DeploymentId> spawned = Collections.synchronizedMap(new WeakHashMap<>());
 
     private LateCalls(ActorSystem<?> system) {
-        ActorRef<AllDeadLetters> listener =
-                system.systemActorOf(Behaviors.receiveMessage(this::onDeadLetter), "swell-late-calls", Props.empty());
+        ActorRef<AllDeadLetters> listener = system.systemActorOf(
+                Behaviors.receiveMessage(this::onDeadLetter), "swell-late-calls", DefaultThreads.props());
         DeadLetterFilter.subscribe(
                 listener, message -> message instanceof HandleCommand || message instanceof ActorHandle.Call, system);
     }
@@ -64,9 +63,9 @@ public final class LateCalls implements Extension {
             Optional.ofNullable(spawned.get(letter.recipient()))
                     .ifPresent(deployment ->
                             refuse(call, new RequestOutcome.NotRunning(deployment, "the handle has stopped")));
-        } else if (letter.message() instanceof MessageBatch batch) {
-            RequestOutcome why = new RequestOutcome.NotRunning(batch.deployment, "the handle has stopped");
-            batch.take().forEach(message -> message.end(why));
+        } else if (letter.message() instanceof RouterHandle.Open open) {
+            RequestOutcome why = new RequestOutcome.NotRunning(open.traits().deployment(), "the handle has stopped");
+            open.arrivals().close().forEach(message -> message.end(why));
         } else if (letter.message() instanceof RouterHandle.Finish finish) {
             finish.action().run();
         } else if (letter.message() instanceof HandleActor.StopAccepting stop) {

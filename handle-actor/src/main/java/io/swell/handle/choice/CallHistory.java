@@ -110,8 +110,10 @@ public final class CallHistory {
         }
         switch (result) {
             case ANSWERED -> {
-                score.answered(Outliers.isSlow(took, times.medianNanos()), messages);
-                times.answered(took, nowNanos);
+                // Only some actors have messages waiting in a window, which says nothing against them.
+                long own = attempt.call().isMessage() ? attempt.serviceNanos(nowNanos) : took;
+                score.answered(Outliers.isSlow(own, times.medianNanos()), messages);
+                times.answered(own, nowNanos);
                 suspects.outage.answered();
             }
             case FAILED -> {
@@ -127,6 +129,15 @@ public final class CallHistory {
                 times.overtaken(took);
             }
         }
+    }
+
+    /** So many quick messages have ended at a local actor, without attempts. */
+    public void recordQuick(ReplicaLoad replica, int messages, long eachNanos, long nowNanos) {
+        replica.ended(false, messages);
+        replica.score().answered(false, messages);
+        times.answered(eachNanos, nowNanos);
+        times.slotUsed(eachNanos);
+        suspects.outage.answered();
     }
 
     /** An attempt has released its slot. Only warm replicas set the usual time. */

@@ -299,7 +299,17 @@ public final class ReplicaPicker {
         return replica.hasRoom(max, call.rank(), nowNanos)
                 && mayUse(replica)
                 && (!hasActors || !replica.isOccupied() || mayWaitIn(replica))
-                && (!replica.isSuspect() || mayHaveMore(replica));
+                && (!replica.isSuspect() || mayHaveMore(replica))
+                && isWithinShareOfNode(replica);
+    }
+
+    /** A run that was refused may have no other replica than its keeper. */
+    private boolean isWithinShareOfNode(ReplicaLoad replica) {
+        MessageOrder order = call.order();
+        return order == null
+                || replica.reserved() == 0
+                || order.keeperOf(call) != null
+                || running.shareOf(replica, replica.reserved(), waiting) > 0;
     }
 
     /** As in a pool, a message gets an actor of its own while there can be one, and the rest go round evenly. */

@@ -128,6 +128,32 @@ public record RunningReplicas(
         return history.shares().appliesTo(replicas) ? Math.clamp(replica.share, 1, longest) : longest;
     }
 
+    /**
+     * How many more messages an actor of another node may get beside those that it has {@code open}. Its window dates from earlier turns. If
+     * those were quick, it would take a whole burst of slow jobs, while each actor that pulls here takes one. So no more wait there than remain
+     * for each of those.
+     */
+    public int shareOf(ReplicaLoad replica, int open, int waiting) {
+        int lanes = replica.window().pace().lanes();
+        int pulling = 0;
+        for (int i = 0; i < replicas.size() && lanes > 0 && !replica.isHere(); i++) {
+            ReplicaLoad other = replicas.get(i);
+            pulling += other.isPulling() && other.isUsable() && other.takesMessages() ? 1 : 0;
+        }
+        return pulling == 0 || history.shares().appliesTo(replicas)
+                ? Integer.MAX_VALUE
+                : Math.max(0, lanes - open)
+                        + Math.max(0, (waiting - Math.max(0, open - lanes) * pulling) / (pulling + 1));
+    }
+
+    /** Whether no replica is tried, held back, suspect or avoided. */
+    public boolean treatsAllAlike() {
+        return tried == null
+                && limits.mostBusyActors() == 0
+                && !history.hasOutliers()
+                && replicas.stream().noneMatch(ReplicaLoad::isSuspect);
+    }
+
     /** An actor has told its pace, which is compared with that of its warm siblings. Replies show that quick turns do their work. */
     public void compareTurns(ReplicaLoad replica) {
         history.noteActors();

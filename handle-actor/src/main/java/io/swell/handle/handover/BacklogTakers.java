@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
-import akka.actor.typed.Props;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
@@ -17,6 +16,7 @@ import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.TransferMessage;
+import io.swell.shared.threads.DefaultThreads;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ public final class BacklogTakers {
             ActorSystem<?> system,
             Function<DeploymentId, ActorRef<HandleCommand>> newHandle,
             BooleanSupplier isLeaving) {
-        system.systemActorOf(create(newHandle, isLeaving), TakerSearch.NAME, Props.empty());
+        system.systemActorOf(create(newHandle, isLeaving), TakerSearch.NAME, DefaultThreads.props());
     }
 
     static Behavior<TransferMessage.TakeOver> create(

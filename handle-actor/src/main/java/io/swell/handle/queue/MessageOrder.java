@@ -40,7 +40,7 @@ public final class MessageOrder {
     private static final int LONGEST_BURST = 1 << 20;
 
     /** The messages for one replica. */
-    private static final class Track {
+    public static final class Track {
         final ReplicaLoad replica;
 
         /** Each with the highest number among it and the open ones before it. */
@@ -68,6 +68,17 @@ public final class MessageOrder {
 
         Track(ReplicaLoad replica) {
             this.replica = replica;
+        }
+
+        /** Whether the replica has no message open, and keeps none. */
+        public boolean isEmpty() {
+            return open.isEmpty() && kept.isEmpty();
+        }
+
+        /** Its actor has taken a message that has no attempt. */
+        public void took(RoutedMessage message) {
+            ended = Math.max(ended, message.number);
+            message.source.latestSent = Math.max(message.source.latestSent, message.number);
         }
 
         boolean awaitsRefusals() {
@@ -316,7 +327,8 @@ public final class MessageOrder {
         }
     }
 
-    private Track trackOf(ReplicaLoad replica) {
+    /** It lasts until the replica is forgotten. */
+    public Track trackOf(ReplicaLoad replica) {
         return tracks.computeIfAbsent(replica.replica(), id -> new Track(replica));
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What was told to a router. A million may wait, so it has few fields. Once its handle has it, only that thread changes it. */
+/** What was told to a router. A million may wait, so it has few fields. Once its handle has it, the handle's lock guards it. */
 public final class RoutedMessage {
 
     /** A router, as its handle sees it. */
@@ -32,7 +32,7 @@ public final class RoutedMessage {
             return open <= 1;
         }
 
-        /** On the handle's thread: runs the action as soon as none of its messages is open. */
+        /** Under the handle's lock: runs the action as soon as none of its messages is open. */
         public final void afterLastMessage(Runnable action) {
             if (open > 0) {
                 afterLast = action;
@@ -48,7 +48,7 @@ public final class RoutedMessage {
             }
         }
 
-        /** Runs on the handle's thread. */
+        /** Runs under the handle's lock. */
         public abstract void failed(RoutedMessage message, RequestOutcome.Failure why);
 
         /** Whether {@code max-queued-requests} applies. */
@@ -116,6 +116,11 @@ public final class RoutedMessage {
     /** Whether it went to an actor although all were known to throw. If it fails there, that is Swell's doing. */
     public boolean wasProbe() {
         return wasProbe;
+    }
+
+    /** Whether {@link WaitingMemory} holds anything for it. */
+    public boolean holdsMemory() {
+        return heldBytes > 0 || !heldParts.isEmpty();
     }
 
     public boolean isBroadcast() {

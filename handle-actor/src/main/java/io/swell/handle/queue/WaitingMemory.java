@@ -159,7 +159,7 @@ public final class WaitingMemory {
         return used;
     }
 
-    void release(DeploymentId deployment, List<RoutedMessage> messages) {
+    public void release(DeploymentId deployment, List<RoutedMessage> messages) {
         Account account = new Account(deployment, NORMAL);
         long bytes = 0;
         for (RoutedMessage message : messages) {

@@ -61,6 +61,7 @@ public final class ReplicaLoad {
     private volatile NodeState nodeState = NodeState.REACHABLE;
     private volatile Window window = Window.UNKNOWN;
     private volatile long chosenNanos = Long.MIN_VALUE;
+    private volatile boolean isPulling;
     private volatile boolean hasCollapsed;
     private volatile boolean draining;
     private volatile boolean ended;
@@ -130,6 +131,21 @@ public final class ReplicaLoad {
 
     public Window window() {
         return window;
+    }
+
+    /** Sets whether it is an actor of this process that comes for its next message as soon as it is free. Nothing is sent ahead to it then. */
+    public void setPulling(boolean is) {
+        isPulling = is;
+    }
+
+    public boolean isPulling() {
+        return isPulling;
+    }
+
+    private int limit(int slots) {
+        Window present = window;
+        return Math.min(
+                present.limit(slots), isPulling ? Math.max(1, present.pace().lanes()) : Integer.MAX_VALUE);
     }
 
     /** Its actor has told its pace between answers. */
@@ -233,7 +249,7 @@ public final class ReplicaLoad {
     /** Reserves a slot unless {@code max} are taken. It must be released exactly once. */
     public boolean tryReserve(int max) {
         int taken = reserved.get();
-        while (taken < window.limit(max)) {
+        while (taken < limit(max)) {
             int seen = reserved.compareAndExchange(taken, taken + 1);
             if (seen == taken) {
                 pause.sending();
@@ -391,6 +407,6 @@ public final class ReplicaLoad {
 
     /** Whether only a pause prevents requests. */
     public boolean couldHaveRoom(int max) {
-        return reserved.get() < window.limit(max) && isUsable();
+        return reserved.get() < limit(max) && isUsable();
     }
 }

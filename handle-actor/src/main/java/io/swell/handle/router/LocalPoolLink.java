@@ -50,6 +50,7 @@ public final class LocalPoolLink {
         this.router = new SpawnedRouter(node.system(), pool, group);
         this.handle = group.link.actor();
         handle.tell(new LocalPoolHandle.Open(limits, listener));
+        group.keepOrderWithHandle();
         router.guard(context, Intake::ofPools);
     }
 
@@ -60,7 +61,7 @@ public final class LocalPoolLink {
 
     /** Reaches each replica that has {@linkplain #started started} before this call. */
     public void broadcast(Object message, akka.actor.ActorRef sender) {
-        group.closeBatch();
+        group.keepOrderWithHandle();
         router.route(message, router.senderOf(sender), true);
     }
 
@@ -69,7 +70,7 @@ public final class LocalPoolLink {
         router.refuse(message, router.senderOf(sender), why);
     }
 
-    /** Runs the action on the handle's thread, once the messages so far have ended. */
+    /** Runs the action under the handle's lock, once the messages so far have ended. */
     public void afterLastMessage(Runnable action) {
         handle.tell(new RouterHandle.Finish(router, action));
     }

@@ -7,27 +7,31 @@ import akka.actor.typed.javadsl.Adapter;
 import io.swell.handle.actor.HandleLink;
 import io.swell.handle.actor.HandleLog;
 import io.swell.handle.actor.HandleThreads;
-import io.swell.handle.actor.MessageBatch;
 import io.swell.handle.actor.RouterHandle;
 import io.swell.handle.actor.RouterTraits;
 import io.swell.handle.calls.LateCalls;
 import io.swell.handle.queue.RoutedMessage;
+import io.swell.handle.routing.Arrivals;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.TraceLimit;
 import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
-import io.swell.shared.trace.CallOrigin;
+import io.swell.shared.trace.NestedCall;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The routers that share one {@code HandleActor}, and their way to it. Thread-safe. */
 public final class RouterGroup {
+
+    private record Entrance(ActorRef<HandleCommand> handle, Arrivals arrivals) {}
 
     /** With any other error, the actor has had the message. */
     private static final Set<String> UNDELIVERED = Set.of(
@@ -41,7 +45,10 @@ public final class RouterGroup {
     public final Set<akka.actor.ActorRef> routers = ConcurrentHashMap.newKeySet();
     public final HandleLink link;
     private final TraceLimit warnings = new TraceLimit();
-    private @Nullable MessageBatch open;
+    private final Supplier<@Nullable NestedCall> nest = this::nest;
+
+    /** Of the latest handle. */
+    private volatile @Nullable Entrance entrance;
 
     public RouterGroup(
             RouterTraits traits, LastingNode node, Function<DeploymentId, ActorRef<HandleCommand>> newHandle) {
@@ -49,39 +56,47 @@ public final class RouterGroup {
         this.link = new HandleLink(node, node.system(), () -> {
             LateCalls.get(node.system());
             ActorRef<HandleCommand> handle = newHandle.apply(traits.deployment());
-            handle.tell(new RouterHandle.Open(traits, routers));
+            Arrivals arrivals = new Arrivals();
+            handle.tell(new RouterHandle.Open(traits, routers, arrivals));
+            entrance = new Entrance(handle, arrivals);
             return handle;
         });
     }
 
     /** @param isAlone whether its router has no other message open, so that no further one is worth waiting for */
     void send(RoutedMessage message, boolean isAlone) {
-        add(message, isAlone && traits.owner() == null).forEach(Runnable::run);
+        Entrance way = entrance();
+        Arrivals.Added added = way.arrivals().add(message, traits.owner(), nest, System.nanoTime());
+        if (added == Arrivals.Added.WAKE_HANDLE && isAlone && traits.owner() == null) {
+            HandleThreads.tellAndKeepTurn(way.handle(), RouterHandle.Signal.MESSAGES_ARRIVED)
+                    .forEach(Runnable::run);
+        } else if (added != Arrivals.Added.DONE) {
+            follow(added, List.of(message), way);
+        }
     }
 
-    /** A batch is told under the lock, or a router's next message could overtake the one that it has added to it. */
-    @SuppressWarnings("ReferenceEquality") // the link keeps one object for each actor
-    private synchronized List<Runnable> add(RoutedMessage message, boolean runsHandle) {
-        ActorRef<HandleCommand> handle = link.actor();
-        CallOrigin owner = traits.owner();
-        if (open != null
-                && open.handle == handle
-                && (owner == null || open.nested == null || open.nested.isAwaited() == owner.awaitsCalls())
-                && open.add(message)) {
-            return List.of();
+    private Entrance entrance() {
+        var _ = link.actor(); // starts a handle if there is none
+        return Objects.requireNonNull(entrance);
+    }
+
+    private @Nullable NestedCall nest() {
+        return link.nest(traits.owner(), traits.deployment(), false);
+    }
+
+    private void follow(Arrivals.Added added, List<RoutedMessage> messages, Entrance way) {
+        if (added == Arrivals.Added.WAKE_HANDLE) {
+            way.handle().tell(RouterHandle.Signal.MESSAGES_ARRIVED);
+        } else if (added == Arrivals.Added.TOO_LATE) {
+            RequestOutcome why = new RequestOutcome.NotRunning(traits.deployment(), "the handle has stopped");
+            messages.forEach(message -> message.end(why));
         }
-        open = new MessageBatch(
-                handle, traits.deployment(), link.nest(owner, traits.deployment(), false), List.of(message), 0);
-        if (runsHandle) {
-            return HandleThreads.tellAndKeepTurn(handle, open);
-        }
-        handle.tell(open);
-        return List.of();
     }
 
     /** The next message reaches the handle behind all that it has been told so far. */
-    synchronized void closeBatch() {
-        open = null;
+    void keepOrderWithHandle() {
+        Entrance way = entrance();
+        way.handle().tell(new RouterHandle.Pass(way.arrivals().hold()));
     }
 
     /** Counts a failure that its finder reports itself. */
@@ -98,8 +113,8 @@ public final class RouterGroup {
 
     /** Passes on messages that have waited so long on another node. */
     public void adopt(List<RoutedMessage> messages, long waitedNanos) {
-        ActorRef<HandleCommand> handle = link.actor();
-        handle.tell(new MessageBatch(handle, traits.deployment(), null, messages, waitedNanos));
+        Entrance way = entrance();
+        follow(way.arrivals().addAll(messages, System.nanoTime() - waitedNanos), messages, way);
     }
 
     /** A message that a replica has still runs when its handle stops. */

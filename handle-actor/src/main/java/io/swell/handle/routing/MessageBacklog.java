@@ -18,7 +18,9 @@ import io.swell.shared.trace.CallContext;
 import io.swell.shared.trace.NestedCall;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -63,6 +65,11 @@ final class MessageBacklog {
     private @Nullable Attempt head;
     private long lastNumber;
     private long lastBroadcast;
+
+    /** How many of the newest messages have not been {@linkplain #admit admitted}. */
+    private int unadmitted;
+
+    private long lastInCycle;
     private long lastArrivalNanos;
 
     MessageBacklog(
@@ -97,21 +104,71 @@ final class MessageBacklog {
             message.nesting = nesting;
             append(message);
         }
+        lastInCycle = nesting != null && nesting.chain().spareSlots() > 0 ? lastNumber : lastInCycle;
+        unadmitted = Math.min(size(), unadmitted + messages.size());
         hasGrown |= size() > TRIMMED_ABOVE;
         ongoing.acceptMessages(messages.size(), now);
     }
 
-    /** Each message arrives later than the one before it, since the queue is sorted by arrival. */
+    /** The messages that were added since the last call and still wait, in order. */
+    List<RoutedMessage> takeUnadmitted() {
+        RoutedMessage[] newest = new RoutedMessage[Math.min(size(), unadmitted)];
+        unadmitted = 0;
+        Iterator<RoutedMessage> fromEnd = behindHead.descendingIterator();
+        for (int i = newest.length - 1; i >= 0; i--) {
+            newest[i] = fromEnd.next();
+        }
+        return Arrays.asList(newest);
+    }
+
+    boolean hasUnadmitted() {
+        return unadmitted > 0 && !behindHead.isEmpty();
+    }
+
+    /** Whether all that wait may go to any replica, and have never been sent. */
+    boolean hasOnlyNew() {
+        return way == Way.TO_REPLICAS && ongoing.attempts.queue().size() == (head() == null ? 0 : 1);
+    }
+
+    /** Null for none. */
+    @Nullable
+    RoutedMessage oldest() {
+        Attempt first = head();
+        return first == null ? behindHead.peek() : first.call().run().first();
+    }
+
+    /** Whether a local actor may take it without a request. One that is near its timeout may have to be shed. */
+    boolean isPlain(RoutedMessage message, long now) {
+        return message.own == null && message.nesting == null && now - message.arrivedNanos < timeoutNanos / 2;
+    }
+
+    /** It still counts as queued. */
+    void takeOldest(long now) {
+        Attempt first = head();
+        if (first == null) {
+            poll();
+        } else {
+            ongoing.attempts.end(first, now);
+            ongoing.waitsOutside(true, now);
+        }
+    }
+
     long lastNumber() {
         return lastNumber;
     }
 
+    /** Each message arrives later than the one before it, since the queue is sorted by arrival. */
     void number(RoutedMessage message, long arrivedNanos) {
         lastArrivalNanos = lastNumber > 0 && arrivedNanos - lastArrivalNanos <= 0 ? lastArrivalNanos + 1 : arrivedNanos;
         message.arrivedNanos = lastArrivalNanos;
         message.number = ++lastNumber;
         message.source.open++;
         lastBroadcast = message.isBroadcast() ? lastNumber : lastBroadcast;
+    }
+
+    /** The number of the latest message in a cycle of calls; 0 for none. */
+    long lastInCycle() {
+        return lastInCycle;
     }
 
     /** The number of the latest broadcast; 0 for none. */
@@ -225,11 +282,17 @@ final class MessageBacklog {
     }
 
     /** Fills the head, or splits a run that was refused, for the replica at which one message has been reserved. */
-    void fit(Attempt attempt, ReplicaLoad replica, long now) {
+    void fit(Attempt attempt, ReplicaLoad replica, @Nullable ActorSeat seat, long now) {
         RunningReplicas running = ongoing.replicas();
         Run run = attempt.call().run();
-        int most = running.longestRunAt(replica, now);
         boolean isHead = attempt == head();
+        int most = running.longestRunAt(replica, now);
+        if (seat != null) {
+            most = alikeAtFront(
+                    run.first(), Math.min(most, seat.longestRunOf(run.first())), isHead && replica.isPulling());
+        } else if (isHead) {
+            most = Math.clamp(running.shareOf(replica, replica.reserved() - 1, ongoing.waiting()), 1, most);
+        }
         List<RoutedMessage> offered = isHead
                 ? runFrom(run.first(), most, now)
                 : run.messages().subList(0, Math.min(most, attempt.call().size()));
@@ -244,6 +307,21 @@ final class MessageBacklog {
         if (isHead && run.first().isBroadcast()) {
             spread(attempt.call(), replica, now);
         }
+    }
+
+    /** How many of so many messages have the class of the head, if that matters. A slow one must not join a run of quick ones. */
+    private int alikeAtFront(RoutedMessage head, int most, boolean matters) {
+        if (!matters) {
+            return most;
+        }
+        int alike = 1;
+        for (Iterator<RoutedMessage> next = behindHead.iterator();
+                alike < most
+                        && next.hasNext()
+                        && next.next().content().getClass() == head.content().getClass(); ) {
+            alike++;
+        }
+        return alike;
     }
 
     /** A broadcast has found its first replica. Each other one becomes the keeper of a copy, and so gets no later message before it. */

@@ -49,8 +49,6 @@ public final class MessageRouting {
     private double credit;
     private long latestAtOthers;
 
-    private long lastInCycle;
-
     /** The number of the latest broadcast that is on its way to the actors. */
     private long latestSpread;
 
@@ -65,6 +63,19 @@ public final class MessageRouting {
         this.needs = new NeedsReporter(ongoing, backlog);
         ongoing.routesMessages(backlog);
         dispatcher.inquiries = new Inquiries(ongoing, order, dispatcher.sender);
+    }
+
+    /** Lets the actors of this JVM take their messages themselves. To be called once. */
+    public Seats seatLocalActors(Arrivals arrivals, Seats.Handle handle, long now) {
+        Seats seats = new Seats(dispatcher, backlog, arrivals, handle);
+        dispatcher.seats = seats;
+        seats.followRoutes(now);
+        return seats;
+    }
+
+    /** To be called after {@link #advance}, with whether the handle takes new messages. */
+    public void reviewSeats(boolean accepts) {
+        Objects.requireNonNull(dispatcher.seats).review(accepts, !isHandingOver && others.share() == 0);
     }
 
     public void shareWith(OtherRoutees routees) {
@@ -84,8 +95,19 @@ public final class MessageRouting {
         }
         credit = Math.min(MOST_CREDIT, credit + share);
         backlog.add(messages, nested, arrivedNanos, now);
-        RoutedMessage last = messages.getLast();
-        lastInCycle = last.chain().spareSlots() > 0 ? last.number : lastInCycle;
+
+        dispatchAndAdmit(now);
+    }
+
+    /** Sends, queues or refuses the messages that a local actor has moved into the backlog, and has not taken. */
+    public void routeLeftovers(long now) {
+        if (backlog.hasUnadmitted()) {
+            dispatchAndAdmit(now);
+        }
+    }
+
+    private void dispatchAndAdmit(long now) {
+        List<RoutedMessage> messages = backlog.takeUnadmitted();
         dispatcher.dispatch(now);
         advance(now);
         if (ongoing.hasWaiting()) {
@@ -103,6 +125,7 @@ public final class MessageRouting {
         Attempt latest = ongoing.attempts.latest();
         return latest != null
                 && !latest.isSetAside()
+                && !latest.replica().isPulling()
                 && latest.replica().window().answersSoon(ongoing.attempts.atReplicas());
     }
 
@@ -175,7 +198,10 @@ public final class MessageRouting {
     }
 
     /** To be called when the routes have changed. */
-    public void forgetEndedReplicas() {
+    public void followRoutes(long now) {
+        if (dispatcher.seats != null) {
+            dispatcher.seats.followRoutes(now);
+        }
         order.forget(replica -> !dispatcher.sender.reaches(replica));
     }
 
@@ -236,7 +262,7 @@ public final class MessageRouting {
     }
 
     private boolean skipsSlots(Attempt waiting) {
-        return isHandingOver || waiting.call().number() <= lastInCycle;
+        return isHandingOver || waiting.call().number() <= backlog.lastInCycle();
     }
 
     /** For a message whose keeper takes no more requests. Returns whether it has another keeper. */

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * ended would overload the replica and hide load from the autoscaler. When a replica ends, its attempts fail only after {@code
  * death-grace}, since that news may overtake its last answers.
  *
- * <p>One thread only; {@code nowNanos} is {@link System#nanoTime()}.
+ * <p>Its monitor guards the whole handle; {@code nowNanos} is {@link System#nanoTime()}.
  */
 public final class OngoingRequests {
 
@@ -157,6 +157,27 @@ public final class OngoingRequests {
     void acceptMessages(int count, long nowNanos) {
         unanswered += count;
         meter.queued(nowNanos, count);
+    }
+
+    /** A local actor has taken a quick message out of the backlog. */
+    void takenQuickly(long nowNanos) {
+        meter.assigned(nowNanos, false);
+    }
+
+    void endedQuickly(boolean wasLate, long nowNanos) {
+        if (wasLate) {
+            meter.late(nowNanos);
+        }
+        meter.completed(nowNanos);
+        unanswered--;
+    }
+
+    /** Gives a quick message that has not ended an attempt, which takes over its reservation. */
+    Attempt bookQuick(Call message, ReplicaLoad replica, long takenNanos, long nowNanos) {
+        Attempt attempt = attempts.begin(message, nowNanos);
+        meter.returned(nowNanos, 1);
+        assign(attempt, replica, takenNanos);
+        return attempt;
     }
 
     /** Ends messages that have no attempt: they have waited in the backlog, or have left a run at its replica. */

@@ -3,10 +3,13 @@ package io.swell.handle.routing;
 import io.swell.handle.queue.Attempt;
 import io.swell.handle.queue.RoutedMessage;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.protocol.runs.LocalActor;
 import io.swell.shared.transport.Passage;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Sends the messages of a handle to replicas. */
 public interface ReplicaSender {
@@ -52,4 +55,21 @@ public interface ReplicaSender {
 
     /** Returns a slot that the replica has reserved: this process has no request for it. */
     void declineSlot(ReplicaId replica);
+
+    /** From now on, the replica's actor takes its requests itself. Null if it is no {@link LocalActor}. */
+    default LocalActor.@Nullable Taker join(ReplicaId replica, LocalActor.Seat seat) {
+        return null;
+    }
+
+    default void leave(ReplicaId replica) {}
+
+    /** Has a local actor go on with its quick message as this attempt. Returns the answer in its place if its replica has ended. */
+    default Optional<HandleCommand> adopt(Attempt attempt) {
+        return Optional.empty();
+    }
+
+    /** Whether even a local actor gets copies, as in tests. */
+    default boolean copiesLocally() {
+        return false;
+    }
 }

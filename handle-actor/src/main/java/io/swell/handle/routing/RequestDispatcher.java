@@ -63,6 +63,10 @@ public final class RequestDispatcher {
     @Nullable
     Inquiries inquiries;
 
+    /** Null unless it is the handle of routers. */
+    @Nullable
+    Seats seats;
+
     /** Null while nothing waits. */
     private @Nullable ActorShortage shortage;
 
@@ -188,7 +192,7 @@ public final class RequestDispatcher {
     }
 
     /** A slot was released here: wakes the first handle of the line, then tries to send attempts. */
-    void slotFreed(long now) {
+    public void slotFreed(long now) {
         line().slotFreed(turn);
         dispatch(now);
     }
@@ -352,8 +356,12 @@ public final class RequestDispatcher {
 
     void send(Attempt attempt, ReplicaLoad replica, long now) {
         MessageBacklog backlog = ongoing.backlog();
+        ActorSeat seat = seats == null ? null : seats.of(replica);
+        if (seat != null) {
+            seat.book(now); // its quick message comes first
+        }
         if (backlog != null) {
-            backlog.fit(attempt, replica, now);
+            backlog.fit(attempt, replica, seat, now);
         }
         RunningReplicas running = ongoing.replicas();
         if (!attempt.wasSent() || replica.isSuspect()) {
@@ -429,6 +437,11 @@ public final class RequestDispatcher {
         } else {
             ongoing.attempts.end(attempt, now);
         }
+    }
+
+    /** Whether other handles of this process wait for a slot. */
+    boolean hasOthersInLine() {
+        return line().hasOthers(turn);
     }
 
     private boolean joinLine() {

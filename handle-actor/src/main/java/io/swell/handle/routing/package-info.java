@@ -22,7 +22,7 @@
  * their slots until their replicas have finished. A cancelled call drops its waiting attempt, and sends {@code Abandon} for a running one, which the
  * handler sees in its {@code RequestContext}.
  *
- * <p>A router's messages wait in the {@code MessageBacklog} until a {@code Window} has room. {@code ShortestWait} chooses the replica, {@code SuspectShares}
+ * <p>A router's messages wait in the {@code MessageBacklog} until a local actor comes to its {@code ActorSeat}, or a {@code Window} has room. {@code ShortestWait} chooses the replica, {@code SuspectShares}
  * limits sick ones, and {@code MessageOrder} keeps runs in order through refusals. {@code Inquiries} asks about a run that is overdue, and one that
  * never arrived is sent again; the question follows it on the same connection ({@code Passage}).
  *

@@ -9,9 +9,9 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Adapter;
 import akka.serialization.SerializationExtension;
 import io.swell.handle.actor.HandleActor;
-import io.swell.handle.actor.MessageBatch;
 import io.swell.handle.actor.RouterHandle;
 import io.swell.handle.queue.RoutedMessage;
+import io.swell.handle.routing.Arrivals;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.ReplicaCommand;
@@ -25,6 +25,7 @@ import io.swell.shared.trace.CallContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -55,7 +56,7 @@ class BacklogTakerTest {
                     message,
                     Duration.ZERO,
                     kit.system().ignoreRef(),
-                    id,
+                    Duration.ofMinutes(id).toNanos() / 1_000,
                     0,
                     new CallContext("m" + id, "", ""),
                     CallChain.NONE,
@@ -66,14 +67,16 @@ class BacklogTakerTest {
                         Duration.ofSeconds(20),
                         it -> it.lastId() == 3 ? FishingOutcomes.complete() : FishingOutcomes.continueAndCollect()))
                 .allMatch(it -> it.lastId() != 1 && it.endedId() == 0);
-        assertThat(own.expectMessageClass(RouterHandle.Open.class).traits().timeoutNanos())
-                .isEqualTo(9_000);
+        RouterHandle.Open open = own.expectMessageClass(RouterHandle.Open.class);
+        assertThat(open.traits().timeoutNanos()).isEqualTo(9_000);
         List<RoutedMessage> all = new ArrayList<>();
         for (int id = 1; id <= 3; id++) {
-            MessageBatch batch = own.expectMessageClass(MessageBatch.class);
-            RoutedMessage taken = batch.take().get(0);
+            Arrivals.Batch batch = Objects.requireNonNull(open.arrivals().poll());
+            RoutedMessage taken = batch.messages.getFirst();
             all.add(taken);
-            assertThat(batch.waitedNanos).isEqualTo(id * 1_000L);
+            long now = System.nanoTime();
+            assertThat(now - batch.arrivedBy(now))
+                    .isGreaterThan(Duration.ofMinutes(id).toNanos());
             assertThat(taken.isBroadcast()).isEqualTo(id == 2);
             assertThat(taken.content()).isSameAs(message);
             assertThat(taken.sender()).isEqualTo(Adapter.toClassic(sender));
@@ -86,6 +89,8 @@ class BacklogTakerTest {
                         Duration.ofSeconds(20),
                         it -> it.endedId() > 0 ? FishingOutcomes.complete() : FishingOutcomes.continueAndIgnore()))
                 .containsExactly(new TransferMessage.PiecesTaken(3, 1));
+        own.expectMessage(RouterHandle.Signal.MESSAGES_ARRIVED);
+        assertThat(open.arrivals().poll()).isNull();
         stopping.stop();
         own.expectNoMessage(Duration.ofMillis(300));
 
@@ -102,7 +107,8 @@ class BacklogTakerTest {
                         CallChain.NONE,
                         Optional.of(new Routed(0, false, Optional.empty(), 1, false))));
         // A handle of its own would first be opened.
-        own.expectMessageClass(MessageBatch.class).take().get(0).end(new RequestOutcome.Completed("done"));
+        own.expectMessage(RouterHandle.Signal.MESSAGES_ARRIVED);
+        Objects.requireNonNull(open.arrivals().poll()).messages.getFirst().end(new RequestOutcome.Completed("done"));
         all.get(1).end(new RequestOutcome.Completed("done"));
         later.stop();
         own.expectMessage(HandleActor.Close.INSTANCE);

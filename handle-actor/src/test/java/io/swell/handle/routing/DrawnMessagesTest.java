@@ -324,7 +324,7 @@ class DrawnMessagesTest {
                     Loads.held(Loads.table(
                             slots, listed.stream().map(actor -> actor.load).toList())),
                     now);
-            routing.forgetEndedReplicas();
+            routing.followRoutes(now);
         }
 
         @Override

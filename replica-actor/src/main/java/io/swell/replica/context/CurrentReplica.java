@@ -34,11 +34,12 @@ public final class CurrentReplica {
     }
 
     public static <T extends @Nullable Object> T call(ActorRef<?> replica, Callable<T> userCode) throws Exception {
+        ActorRef<?> before = CURRENT.get();
         CURRENT.set(replica);
         try {
             return userCode.call();
         } finally {
-            CURRENT.set(null); // remove() would allocate a new entry for each request
+            CURRENT.set(before); // remove() would allocate a new entry for each request
         }
     }
 }

@@ -30,8 +30,8 @@ public final class Delivery {
 
     private static final String NO_REPLY = "the actor has not replied";
 
-    /** Null outside of a replica. */
-    public final @Nullable ActiveRequest request;
+    /** Null outside of a replica, and for a quick message that is not booked. */
+    public volatile @Nullable ActiveRequest request;
 
     public final Letters letters;
     public final long deliveredNanos;

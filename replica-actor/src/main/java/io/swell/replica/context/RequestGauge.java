@@ -120,6 +120,10 @@ public final class RequestGauge {
         addBusyTime();
         oldestNanos = oldestBegunNanos;
         ongoing = requests;
+        tellUse();
+    }
+
+    private void tellUse() {
         if (!isUseTold) {
             isUseTold = true;
             whenUsed.run();
@@ -341,6 +345,19 @@ public final class RequestGauge {
                 : NodeLoads.NO_REPORT;
     }
 
+    /** So many quick messages have ended, which took this time together. They were never present as requests. */
+    public void tookQuickly(int messages, long nanos) {
+        long eachNanos = nanos / messages;
+        synchronized (this) {
+            busyNanos += nanos;
+            tellUse();
+        }
+        countEnd(eachNanos);
+        for (int i = 0; i < messages; i++) {
+            served.accept(eachNanos);
+        }
+    }
+
     /** A request has ended. */
     public void ended(long begunNanos) {
         ended(begunNanos, 1);
@@ -349,12 +366,16 @@ public final class RequestGauge {
     /** So many messages have ended, which took this time together. */
     public void ended(long begunNanos, int messages) {
         long tookNanos = nanoTime.getAsLong() - begunNanos;
-        longestNanos = Math.max(longestNanos, tookNanos);
-        long earlier = meanNanos;
-        meanNanos = earlier + (tookNanos - earlier) / Math.min(REQUESTS_IN_MEAN, ended.incrementAndGet());
+        countEnd(tookNanos);
         for (int i = 0; i < messages; i++) {
             served.accept(tookNanos / messages);
         }
+    }
+
+    private void countEnd(long tookNanos) {
+        longestNanos = Math.max(longestNanos, tookNanos);
+        long earlier = meanNanos;
+        meanNanos = earlier + (tookNanos - earlier) / Math.min(REQUESTS_IN_MEAN, ended.incrementAndGet());
     }
 
     /**

@@ -95,7 +95,7 @@ public final class GatedJob implements CallWaits.Threads {
 
     @Override
     public void entered(long nowNanos) {
-        gate.entered(this, nowNanos);
+        gate.entered(this, Thread.currentThread(), nowNanos);
     }
 
     @Override
@@ -126,8 +126,13 @@ public final class GatedJob implements CallWaits.Threads {
         return gate.computes(this);
     }
 
-    void enter(long threadBytes, long nowNanos) {
-        thread = Thread.currentThread();
+    /** For a job that the thread has begun before the gate knew of it. */
+    public void isOn(Thread its, long nowNanos) {
+        gate.entered(this, its, nowNanos);
+    }
+
+    void enter(Thread its, long threadBytes, long nowNanos) {
+        thread = its;
         bytesAtEntry = threadBytes - allocatedBytes;
         lookedNanos = nowNanos;
         threadCpuNanos = -1;

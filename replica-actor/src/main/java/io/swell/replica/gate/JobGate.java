@@ -456,11 +456,11 @@ public final class JobGate {
         job.isHandedOn = true;
     }
 
-    void entered(GatedJob job, long nowNanos) {
-        long bytes = probe.allocatedBytes(Thread.currentThread());
+    void entered(GatedJob job, Thread thread, long nowNanos) {
+        long bytes = probe.allocatedBytes(thread);
         synchronized (this) {
             if (!job.hasEnded) {
-                job.enter(bytes, nowNanos);
+                job.enter(thread, bytes, nowNanos);
                 if (job.isHandedOn) {
                     count(job);
                 }

@@ -3,6 +3,7 @@ package io.swell.replica.gate;
 import akka.actor.typed.ActorSystem;
 import io.swell.replica.heap.HeapBook.Collected;
 import io.swell.replica.heap.HeapGauge;
+import io.swell.shared.threads.DefaultThreads;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
@@ -37,7 +38,7 @@ public final class JvmProbe implements NodeProbe {
     @Override
     public void schedule(long delayNanos, Runnable task) {
         try {
-            system.scheduler().scheduleOnce(Duration.ofNanos(delayNanos), task, system.executionContext());
+            system.scheduler().scheduleOnce(Duration.ofNanos(delayNanos), task, DefaultThreads.context(system));
         } catch (IllegalStateException ended) {
             // The actor system has stopped, and no replica is left to wake.
         }

@@ -28,6 +28,7 @@ import io.swell.shared.protocol.hosts.GateState;
 import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.report.FirstTurnsMeasured;
+import io.swell.shared.threads.DefaultThreads;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -241,7 +242,7 @@ final class HostGauges {
 
     private static DispatcherProbe probeOf(ActorSystem<?> system) {
         return new DispatcherProbe(
-                system.executionContext(),
+                DefaultThreads.context(system),
                 task -> system.scheduler()
                         .scheduleOnce(Duration.ofMillis(1), task, ExecutionContext.parasitic$.MODULE$),
                 System::nanoTime);

@@ -64,6 +64,7 @@ public final class UserDispatchers {
     private final String configured;
     private final Config template;
     private final boolean isCopied;
+    private final boolean lends;
     private final boolean isLimitWritten;
     private volatile Consumer<DeploymentId> threadArrives = _ -> {};
     private final SharedThreads shared;
@@ -74,6 +75,7 @@ public final class UserDispatchers {
     public UserDispatchers(ActorSystem<?> system, String configured) {
         this.dispatchers = Adapter.toClassic(system).dispatchers();
         this.configured = configured;
+        this.lends = system.settings().config().getBoolean("swell.replica-host.quick-actors-on-default-dispatcher");
         this.template = dispatchers.config(DEFAULT);
         this.isCopied = configured.equals(DEFAULT) && template.getString("type").equals("Dispatcher");
         this.isLimitWritten = template.hasPath(LIMIT)
@@ -156,6 +158,9 @@ public final class UserDispatchers {
                             ExecutorService pool = pools.createExecutorService();
                             if (pool instanceof ThreadsOnDemand onDemand) {
                                 onDemand.raiseLimitBy(own.furtherThreads::get);
+                                if (lends) {
+                                    onDemand.lendToGuests(own.gauge::addBorrowed);
+                                }
                                 onDemand.borrowFrom(shared, wakingNanos -> {
                                     own.gauge.takeThisThread(wakingNanos);
                                     threadArrives.accept(deployment);

@@ -6,10 +6,10 @@ import akka.actor.SupervisorStrategy;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
-import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.event.Logging;
+import io.swell.shared.threads.DefaultThreads;
 import io.swell.shared.transport.ForwardingRef;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,8 +37,8 @@ public final class LoggedFailures extends ForwardingRef implements Extension {
     private final Map<String, Consumer<Throwable>> bySupervisor = new ConcurrentHashMap<>();
 
     private LoggedFailures(ActorSystem<?> system) {
-        this.address = (InternalActorRef)
-                Adapter.toClassic(system.systemActorOf(Behaviors.ignore(), "swell-logged-failures", Props.empty()));
+        this.address = (InternalActorRef) Adapter.toClassic(
+                system.systemActorOf(Behaviors.ignore(), "swell-logged-failures", DefaultThreads.props()));
     }
 
     public static LoggedFailures of(ActorSystem<?> system) {

@@ -517,6 +517,24 @@ public final class ReplicaState {
         return terms.isCapped() ? terms.cap() - holdSlots.value : Integer.MAX_VALUE;
     }
 
+    /** Whether it does its work within its turns, and has no message beyond them. */
+    public boolean endsInTurn() {
+        return pace.answersInItsTurn()
+                && open() == 0
+                && holdSlots.value == 0
+                && stashed.size() == 0
+                && !pace.stash.isQueue()
+                && !pace.stash.isPresumedQueue();
+    }
+
+    /** Whether nothing speaks against it. */
+    public boolean isSound(long nowNanos) {
+        return !isRestarting
+                && !isHeld
+                && !failures.isSuspect(nowNanos)
+                && suspicion(nowNanos).isEmpty();
+    }
+
     /** Whether only ceilings limit its open replies, since the actor has shown no limit of its own. */
     public boolean takesAnyNumber() {
         return pace.takesAnyNumber();

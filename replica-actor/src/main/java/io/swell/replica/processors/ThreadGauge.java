@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,9 @@ public final class ThreadGauge {
 
     /** A thread that moves on sooner takes its wait along, since reading that takes microseconds. */
     private static final long SHORTEST_STAY_NANOS = 1_000_000;
+
+    private static final long SHORT_LOAN_NANOS = 100_000;
+    private static final ThreadLocal<Long> CPU_AT_LAST_LOAN = ThreadLocal.withInitial(() -> 0L);
 
     private static final long UNKNOWN = -1;
 
@@ -87,6 +91,7 @@ public final class ThreadGauge {
 
     private long goneWaitedNanos;
     private long goneBytes;
+    private final LongAdder borrowedNanos = new LongAdder();
 
     /** A factory whose threads can go from gauge to gauge, by {@link #takeThisThread}. */
     public static ThreadFactory ofMovingThreads(ThreadFactory factory) {
@@ -157,6 +162,20 @@ public final class ThreadGauge {
         }
     }
 
+    /**
+     * Its code has just had the calling thread for so long, which it does not measure. A short time counts as CPU time, since reading that
+     * would take as long. Of a longer one, no more counts than the thread has used since it was last read.
+     */
+    public void addBorrowed(long nanos) {
+        long cpuNanos = nanos;
+        if (nanos > SHORT_LOAN_NANOS && THREADS.isCurrentThreadCpuTimeSupported()) {
+            long total = THREADS.getCurrentThreadCpuTime();
+            cpuNanos = Math.min(nanos, total - CPU_AT_LAST_LOAN.get());
+            CPU_AT_LAST_LOAN.set(total);
+        }
+        borrowedNanos.add(cpuNanos);
+    }
+
     public List<Thread> threads() {
         return threads.stream().map(each -> each.thread).toList();
     }
@@ -195,6 +214,7 @@ public final class ThreadGauge {
      * @param isProcessBusy whether the process used all its processors; otherwise runnable threads wait for input
      */
     public synchronized Reading read(double seconds, boolean isProcessBusy) {
+        goneCpuNanos += borrowedNanos.sumThenReset();
         if ((threads.isEmpty() && goneCpuNanos == 0) || !THREADS.isThreadCpuTimeSupported()) {
             return Reading.IDLE;
         }

@@ -126,6 +126,13 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
         }
         CompletionStage<Void> ready = actor.start(context);
         actor.inbox().repliesThrough(way.outbox());
+        actor.inbox()
+                .pullWith((message, sender, onReply) -> letterOf(
+                        message,
+                        true,
+                        null,
+                        routee.isClassic() && sender instanceof akka.actor.ActorRef from ? Adapter.toTyped(from) : null,
+                        onReply));
         return ready.thenRun(() -> routee.serviceKey().ifPresent(this::register));
     }
 

@@ -3,6 +3,7 @@ package io.swell.replica.serving;
 import akka.actor.typed.ActorSystem;
 import io.swell.replica.context.RequestGauge;
 import io.swell.replica.context.WorkContext;
+import io.swell.shared.threads.DefaultThreads;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,7 +26,8 @@ public final class AbandonedRequests {
         Runnable schedule(Duration delay, Runnable task);
 
         static Timer of(ActorSystem<?> system) {
-            return (delay, task) -> system.scheduler().scheduleOnce(delay, task, system.executionContext())::cancel;
+            return (delay, task) ->
+                    system.scheduler().scheduleOnce(delay, task, DefaultThreads.context(system))::cancel;
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Acts on the state of a replica's actor: tells handles and the host, gives messages back, and frees slots. The replica's thread only. */
+/** Acts on the state of a replica's actor: tells handles and the host, gives messages back, and frees slots. Guarded by its {@link ServedCalls}. */
 final class ActorWatch {
 
     private static final Sickness WITHOUT_HEAP = new Sickness(

@@ -33,6 +33,7 @@ import io.swell.shared.transport.PayloadChannel;
 import java.io.NotSerializableException;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends answers to handles and logs why user code failed. A response that cannot be encoded becomes a failure.
@@ -72,6 +73,9 @@ public final class Answers {
     private final Runnable whenSent;
     private final TraceLimit traces = new TraceLimit();
 
+    /** Null unless the replica is an actor of routers. */
+    private @Nullable LocalHandles local;
+
     /** @param whenSent runs on any thread, once for each answer that had to wait */
     public Answers(ReplicaId replica, ActorSystem<?> system, ReplicaLog log, LongSupplier nanoTime, Runnable whenSent) {
         this.replica = replica;
@@ -80,6 +84,11 @@ public final class Answers {
         this.log = log;
         this.nanoTime = nanoTime;
         this.whenSent = whenSent;
+    }
+
+    /** The handles that have seats there get their answers through those. */
+    void preferSeatsOf(LocalHandles handles) {
+        local = handles;
     }
 
     Object read(Execute execute) throws UnreadableRequest {
@@ -123,7 +132,7 @@ public final class Answers {
                 return fail(execute, HandlerFailed.RESPONSE_TOO_LARGE, tooLarge.get(), notes);
             }
         }
-        return channel.answer(
+        return answer(
                 new RequestCompleted(
                         execute.requestId(),
                         payload,
@@ -164,7 +173,7 @@ public final class Answers {
                         wrapped instanceof Thrown.Described described
                                 ? described.thrown().encode(serialization)
                                 : Thrown.of(failure));
-        return channel.answer(
+        return answer(
                 new RequestFailed(
                         execute.requestId(),
                         Failures.type(failure),
@@ -198,7 +207,7 @@ public final class Answers {
 
     /** The replica stops before the request has ended. */
     void stopped(Execute execute, String message, boolean crashed) {
-        channel.answer(
+        answer(
                 new RequestFailed(
                         execute.requestId(), HandlerFailed.REPLICA_STOPPED, message, false, crashed, Optional.empty()),
                 execute.replyTo(),
@@ -206,7 +215,7 @@ public final class Answers {
     }
 
     private boolean fail(Execute execute, String errorType, String message, Notes notes) {
-        return channel.answer(
+        return answer(
                 new RequestFailed(
                         execute.requestId(),
                         errorType,
@@ -232,47 +241,67 @@ public final class Answers {
 
     /** A refusal that waits takes no slot. */
     public void refuse(Execute execute, boolean draining, boolean inLine) {
-        channel.answer(new RequestRefused(execute.requestId(), replica, draining, inLine), execute.replyTo(), () -> {});
+        answer(new RequestRefused(execute.requestId(), replica, draining, inLine), execute.replyTo(), () -> {});
     }
 
     void giveBack(Execute execute, boolean draining, int kept) {
-        channel.send(new RequestRefused(execute.requestId(), replica, draining, false, kept), execute.replyTo());
+        send(new RequestRefused(execute.requestId(), replica, draining, false, kept), execute.replyTo());
     }
 
     void paceChanged(ActorRef<HandleCommand> handle, ReplicaPace pace) {
-        channel.send(new HandleCommand.PaceChanged(replica, pace), handle);
+        send(new HandleCommand.PaceChanged(replica, pace), handle);
     }
 
     /** A lost offer ends after {@link SlotLine#HOLD}. */
     void offerSlot(ActorRef<HandleCommand> handle, boolean othersWait) {
-        channel.sendIfRoom(new SlotOffered(replica, othersWait), handle);
+        sendIfRoom(new SlotOffered(replica, othersWait), handle);
     }
 
     /** The handle repeats its question until it gets an answer. */
     void doesNotHave(Abandon order) {
-        channel.sendIfRoom(new RequestUnknown(order.requestId()), order.replyTo());
+        sendIfRoom(new RequestUnknown(order.requestId()), order.replyTo());
     }
 
     /** The same for a router's message, which has either ended or never arrived. */
     void isNotRunning(ReplicaCommand.Inquire question, boolean isMissing) {
         long id = question.requestId();
-        channel.sendIfRoom(
+        sendIfRoom(
                 isMissing ? new RequestRefused(id, replica, false, false, 0, true) : new RequestUnknown(id),
                 question.replyTo());
     }
 
     /** If this is lost, the handle counts the slot as taken until the request ends. */
     void setAside(Execute execute) {
-        channel.send(new RequestUnknown(execute.requestId(), false, true), execute.replyTo());
+        send(new RequestUnknown(execute.requestId(), false, true), execute.replyTo());
     }
 
     /** If this is lost, the handle asks. */
     void streamsEnded(Execute execute, boolean hasFailed) {
-        channel.sendIfRoom(new RequestUnknown(execute.requestId(), hasFailed), execute.replyTo());
+        sendIfRoom(new RequestUnknown(execute.requestId(), hasFailed), execute.replyTo());
     }
 
     /** Whether answers that wait take so much memory that no more requests should begin. */
     boolean areTooMany() {
         return channel.isFull();
+    }
+
+    private boolean answer(HandleCommand answer, ActorRef<HandleCommand> handle, Runnable later) {
+        return wentToSeat(answer, handle) || channel.answer(answer, handle, later);
+    }
+
+    private void send(HandleCommand answer, ActorRef<HandleCommand> handle) {
+        if (!wentToSeat(answer, handle)) {
+            channel.send(answer, handle);
+        }
+    }
+
+    private void sendIfRoom(HandleCommand answer, ActorRef<HandleCommand> handle) {
+        if (!wentToSeat(answer, handle)) {
+            channel.sendIfRoom(answer, handle);
+        }
+    }
+
+    private boolean wentToSeat(HandleCommand answer, ActorRef<HandleCommand> handle) {
+        return local != null && local.answer(handle, answer);
     }
 }

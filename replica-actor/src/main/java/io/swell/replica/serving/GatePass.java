@@ -10,7 +10,7 @@ import io.swell.shared.protocol.runs.MessageRun;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Takes one replica's requests through the {@link JobGate} of its deployment. The replica's thread only. */
+/** Takes one replica's requests through the {@link JobGate} of its deployment. Guarded by its {@link ServedCalls}. */
 final class GatePass {
 
     private final RequestGauge gauge;

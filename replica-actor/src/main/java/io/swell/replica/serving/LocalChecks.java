@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects messages, arguments and results that work within one JVM but could not be sent to another node. A router's messages are judged
  * by their classes alone: their sender does not wait, and may share their parts with other threads. A few calls of each method are
- * {@linkplain io.swell.shared.codec.Inspection inspected}, and so are a few elements of its streams. Used by the replica's thread.
+ * {@linkplain io.swell.shared.codec.Inspection inspected}, and so are a few elements of its streams. Guarded by its {@link ServedCalls}.
  */
 final class LocalChecks {
 

@@ -1,6 +1,7 @@
 package io.swell.replica.serving;
 
 import akka.Done;
+import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
@@ -13,10 +14,10 @@ import io.swell.replica.context.Delivery;
 import io.swell.replica.context.ReplicaLog;
 import io.swell.replica.context.ReplicaNews;
 import io.swell.replica.gate.GatedJob;
-import io.swell.replica.processors.BorrowedThreads;
 import io.swell.replica.routees.HostedActor;
 import io.swell.replica.serving.GuardedHandler.Outcome;
 import io.swell.replica.turns.ActorInbox;
+import io.swell.replica.turns.Puller;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.ReplicaCommand;
@@ -30,11 +31,13 @@ import io.swell.shared.protocol.service.ServiceCall.Returned;
 import io.swell.shared.protocol.service.StreamCall.Opened;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.Interceptors;
+import io.swell.shared.transport.LocalActors;
 import io.swell.shared.transport.OutgoingStream;
 import io.swell.shared.transport.StreamReader;
 import io.swell.shared.transport.StreamSender;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -43,10 +46,15 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the calls of one replica: admits requests, runs the handler, and answers each exactly once, unless the JVM dies. */
+/**
+ * Serves the calls of one replica: admits requests, runs the handler, and answers each exactly once, unless the JVM dies.
+ *
+ * <p>Its monitor guards it, since an actor's requests need not pass the replica's mailbox: a handle of this JVM has them admitted on its own
+ * thread, and the actor ends them on its own. Only the replica's thread may use the context, apart from {@code scheduleOnce}.
+ */
 public final class ServedCalls implements Work {
 
-    private sealed interface Own extends ReplicaCommand.Local {}
+    private sealed interface Own extends ReplicaCommand.Local, DeadLetterSuppression {}
 
     public enum Signal implements Own {
         /** An answer that had to wait was sent. */
@@ -109,7 +117,7 @@ public final class ServedCalls implements Work {
     private final Site site;
     private final ReplicaId replica;
     private final ActorContext<ReplicaCommand> context;
-    private final TimerScheduler<ReplicaCommand> timers;
+
     private final GuardedHandler handler;
     private final Answers answers;
     private final Fitness fitness;
@@ -131,7 +139,12 @@ public final class ServedCalls implements Work {
     /** Null unless the handler is an actor, and has started. */
     private @Nullable ActorWatch actor;
 
+    /** Null unless that actor is behind routers. */
+    private volatile @Nullable LocalHandles local;
+
     private boolean hasBegun;
+    private boolean isOver;
+    private boolean isHoldTimed;
     private boolean isHurried;
     private boolean isDraining;
     private boolean isReviewPlanned;
@@ -148,7 +161,7 @@ public final class ServedCalls implements Work {
         this.site = site;
         this.replica = site.replica();
         this.context = context;
-        this.timers = timers;
+
         this.handler = handler;
         this.answers = answers;
         this.fitness = fitness;
@@ -176,20 +189,61 @@ public final class ServedCalls implements Work {
     }
 
     @Override
-    public void begin() {
+    public synchronized void begin() {
         hasBegun = true;
         context.getSelf().tell(mailbox);
         actor = site.gauge().actor() instanceof ActorInbox inbox
                 ? new ActorWatch(inbox, site, requests, door, gate, answers)
                 : null;
         site.gauge().whenAllowedMore(() -> context.getSelf().tell(Signal.MORE_ALLOWED));
+        if (site.gauge().actor() instanceof ActorInbox inbox && inbox.puller() != null) {
+            LocalHandles handles = new LocalHandles(this, inbox, inbox.puller());
+            local = handles;
+            answers.preferSeatsOf(handles);
+            LocalActors.of(site.system()).add(replica, handles);
+        }
+    }
+
+    /** See {@link LocalActor.Taker#take}. */
+    synchronized boolean take(Execute execute) {
+        if (isDraining || isOver) {
+            return false;
+        }
+        admit(execute, System.nanoTime());
+        admitEarly(execute.replyTo());
+        afterEvent();
+        return true;
+    }
+
+    /** See {@link LocalActor.Taker#adopt}. */
+    synchronized boolean adopt(Execute execute, Puller.Quick quick) {
+        if (isOver) {
+            return false;
+        }
+        long nowNanos = System.nanoTime();
+        Objects.requireNonNull(actor).arrives(execute, nowNanos);
+        GatedJob job = gate.force(execute, nowNanos);
+        ActiveRequest request = begin(execute, job, nowNanos);
+        if (job != null) {
+            job.isOn(quick.thread(), nowNanos);
+        }
+        request.deliveredAs(quick.delivery());
+        quick.delivery().request = request;
+        endLater(request, quick.delivery().end.handle(Outcome::new));
+        afterEvent();
+        return true;
+    }
+
+    synchronized void tookQuickly(int messages, long nanos) {
+        site.gauge().tookQuickly(messages, nanos);
+        fitness.requestEnded(null);
     }
 
     @Override
-    public boolean receive(ReplicaCommand message) {
+    public synchronized boolean receive(ReplicaCommand message) {
         switch (message) {
             case Execute execute -> {
-                admit(execute);
+                admit(execute, mailbox.arrivedNanos(System.nanoTime()));
                 admitEarly(execute.replyTo());
             }
             case Own own -> onOwn(own);
@@ -212,11 +266,19 @@ public final class ServedCalls implements Work {
             case MessageDoor.Signal.LINGERING_IS_OVER -> door.close();
             case ReplicaCommand.Local _ -> {} // of the replica's life
         }
+        afterEvent();
+        return true;
+    }
+
+    private void afterEvent() {
         if (!isReviewPlanned && needsReview()) {
             isReviewPlanned = true;
-            timers.startSingleTimer(Signal.REVIEW, REVIEW_INTERVAL);
+            context.scheduleOnce(REVIEW_INTERVAL, context.getSelf(), Signal.REVIEW);
         }
-        return true;
+        LocalHandles handles = local;
+        if (handles != null) {
+            handles.allowQuick(!isDraining && !isOver && line.isIdle() && interceptors.isEmpty());
+        }
     }
 
     private void onOwn(Own message) {
@@ -248,6 +310,7 @@ public final class ServedCalls implements Work {
                 useFreeSlots();
             }
             case HOLD_IS_OVER, MORE_ALLOWED -> {
+                isHoldTimed &= signal != Signal.HOLD_IS_OVER;
                 followActor(System.nanoTime());
                 useFreeSlots();
             }
@@ -289,11 +352,11 @@ public final class ServedCalls implements Work {
 
     private void admitEarly(ActorRef<HandleCommand> handle) {
         for (Execute next = door.next(handle); next != null; next = door.next(handle)) {
-            admit(next);
+            admit(next, System.nanoTime());
         }
     }
 
-    private void admit(Execute execute) {
+    private void admit(Execute execute, long arrivedNanos) {
         if (requests.contains(execute)) {
             log.duplicateIgnored(execute.requestId());
             return;
@@ -313,25 +376,25 @@ public final class ServedCalls implements Work {
         }
         CallChain chain = graph.add(execute.chain(), replica.deployment().name(), nowNanos);
         if (execute.routed().filter(ReplicaCommand.Routed::forced).isPresent()) {
-            run(execute, gate.force(execute, nowNanos), nowNanos);
+            run(execute, gate.force(execute, nowNanos), arrivedNanos, nowNanos);
             return;
         }
         if (requests.hasUnsentAnswers() && answers.areTooMany()) {
             door.refuse(execute, false, false);
         } else if (chain.spareSlots() > 0) {
-            admitInCycle(execute, chain, nowNanos);
+            admitInCycle(execute, chain, arrivedNanos, nowNanos);
         } else {
-            nowNanos = admitInLine(execute, nowNanos);
+            nowNanos = admitInLine(execute, arrivedNanos, nowNanos);
         }
         offerSlots(nowNanos);
     }
 
     /** It needs a slot of the replica, and room on the node. Returns the time afterwards. */
-    private long admitInLine(Execute execute, long nowNanos) {
+    private long admitInLine(Execute execute, long arrivedNanos, long nowNanos) {
         int free = requests.freeSlots();
         GatedJob job = free > 0 ? gate.tryPass(execute, nowNanos) : null;
         if (line.admits(execute, job == null && gate.isInUse() ? 0 : free, nowNanos)) {
-            return run(execute, job, nowNanos);
+            return run(execute, job, arrivedNanos, nowNanos);
         }
         if (job != null) {
             job.drop();
@@ -344,27 +407,26 @@ public final class ServedCalls implements Work {
     }
 
     /** It does not wait in the line, since the requests that have the slots may wait for it. */
-    private void admitInCycle(Execute execute, CallChain chain, long nowNanos) {
+    private void admitInCycle(Execute execute, CallChain chain, long arrivedNanos, long nowNanos) {
         if (requests.freeOwnSlots() <= 0 && !hasReportedCycle) {
             hasReportedCycle = true;
             host.accept(new ReplicaNews.InCycle(replica, chain.cycle()));
         }
         line.decline(execute.replyTo());
         if (requests.freeOwnSlots() > -chain.spareSlots()) {
-            run(execute, gate.force(execute, nowNanos), nowNanos);
+            run(execute, gate.force(execute, nowNanos), arrivedNanos, nowNanos);
         } else {
             door.refuse(execute, false, false);
         }
     }
 
-    /** Returns the time when the handler returned. */
-    private long run(Execute execute, @Nullable GatedJob job, long nowNanos) {
+    private ActiveRequest begin(Execute execute, @Nullable GatedJob job, long arrivedNanos) {
         ActiveRequest request = new ActiveRequest(
                 execute,
                 replica,
                 graph,
                 System::nanoTime,
-                mailbox.arrivedNanos(nowNanos),
+                arrivedNanos,
                 site.gauge().waits());
         if (job != null) {
             request.runAs(job);
@@ -377,6 +439,12 @@ public final class ServedCalls implements Work {
         }
         requests.begin(request);
         door.taken(execute);
+        return request;
+    }
+
+    /** Returns the time when the handler returned. */
+    private long run(Execute execute, @Nullable GatedJob job, long arrivedNanos, long nowNanos) {
+        ActiveRequest request = begin(execute, job, arrivedNanos);
         boolean isChecked = !handler.isOfLocalPool() && localChecks.begins(execute, nowNanos);
         blockingCalls.begins(isChecked ? System.nanoTime() : request.begunNanos());
         request.waits().enter(nowNanos);
@@ -387,12 +455,32 @@ public final class ServedCalls implements Work {
         if (outcome.isDone()) {
             end(request, outcome.join()); // a message to itself would cost as much as the rest
         } else {
-            BorrowedThreads borrowed = site.gauge().borrowed();
-            var _ = outcome.thenRun(
-                    () -> borrowed.completes(request.begunNanos(), site.system().name()));
-            context.pipeToSelf(outcome, (ended, never) -> new RequestEnded(request, ended));
+            endLater(request, outcome);
         }
         return returnedNanos;
+    }
+
+    private void endLater(ActiveRequest request, CompletableFuture<Outcome> outcome) {
+        var _ = outcome.thenAccept(ended -> {
+            LocalHandles handles = local;
+            site.gauge()
+                    .borrowed()
+                    .completes(request.begunNanos(), site.system().name());
+            if (handles == null || !handles.isEndingTurn() || request.isCall() || !endNow(request, ended)) {
+                context.getSelf().tell(new RequestEnded(request, ended));
+            }
+        });
+    }
+
+    /** False during a drain, whose end the replica's actor must notice. */
+    private synchronized boolean endNow(ActiveRequest request, Outcome outcome) {
+        if (isDraining || isOver) {
+            return false;
+        }
+        end(request, outcome);
+        useFreeSlots();
+        afterEvent();
+        return true;
     }
 
     private Object read(Execute execute) throws Exception {
@@ -493,40 +581,41 @@ public final class ServedCalls implements Work {
         for (SlotLine.Offer offer : line.offers(gate.isClosed() ? 0 : requests.freeSlots(), nowNanos)) {
             answers.offerSlot(offer.handle(), offer.othersWait());
         }
-        if (line.holdsSlots() && !timers.isTimerActive(Signal.HOLD_IS_OVER)) {
-            timers.startSingleTimer(Signal.HOLD_IS_OVER, SlotLine.HOLD);
+        if (line.holdsSlots() && !isHoldTimed) {
+            isHoldTimed = true;
+            context.scheduleOnce(SlotLine.HOLD, context.getSelf(), Signal.HOLD_IS_OVER);
         }
     }
 
     @Override
-    public void drain() {
+    public synchronized void drain() {
         isDraining = true;
         gate.leave();
         if (actor != null) {
             actor.drain();
         }
         door.drain(hasBegun);
-        timers.cancel(Signal.HOLD_IS_OVER);
         useFreeSlots();
+        afterEvent();
     }
 
     @Override
-    public void hurry() {
+    public synchronized void hurry() {
         isHurried = true;
     }
 
     @Override
-    public boolean isIdle() {
+    public synchronized boolean isIdle() {
         return requests.isEmpty() && !door.lingers() && !awaitsReplies();
     }
 
     @Override
-    public boolean isAwaited() {
+    public synchronized boolean isAwaited() {
         return requests.isAnyAwaited() || requests.withStreams() > 0 || awaitsReplies();
     }
 
     @Override
-    public String openEnded() {
+    public synchronized String openEnded() {
         if (requests.withStreams() > 0) {
             return "it has open streams";
         }
@@ -541,8 +630,9 @@ public final class ServedCalls implements Work {
     }
 
     @Override
-    public void drainTimedOut() {
+    public synchronized void drainTimedOut() {
         door.close();
+        close();
         failAll(
                 "did not finish it within graceful-shutdown-timeout, "
                         + site.gauge().gracefulShutdownTimeout().toMillis() + " ms",
@@ -550,13 +640,24 @@ public final class ServedCalls implements Work {
     }
 
     @Override
-    public void abort(String why) {
+    public synchronized void abort(String why) {
+        close();
         failAll(why + " while it had the request", false);
     }
 
     @Override
-    public void crashed() {
+    public synchronized void crashed() {
+        close();
         failAll("failed while it had the request", true);
+    }
+
+    private void close() {
+        isOver = true;
+        LocalHandles handles = local;
+        if (handles != null) {
+            handles.allowQuick(false);
+            LocalActors.of(site.system()).remove(replica, handles);
+        }
     }
 
     /** What the actor has finished or not begun is not lost with the replica. */

@@ -143,7 +143,8 @@ final class SlotLine {
         return !held.isEmpty();
     }
 
-    private boolean isIdle() {
+    /** Whether no process waits for a slot. */
+    boolean isIdle() {
         return line.isEmpty() && held.isEmpty();
     }
 

@@ -1,10 +1,13 @@
 package io.swell.replica.threads;
 
+import akka.dispatch.Mailbox;
 import akka.dispatch.TaskInvocation;
+import io.swell.shared.threads.DefaultThreads;
 import io.swell.shared.trace.ThreadContext;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -21,7 +24,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Unlimited tasks neither count towards the limit nor wait because of it.
  */
-public final class ThreadsOnDemand extends AbstractExecutorService {
+public final class ThreadsOnDemand extends AbstractExecutorService implements DefaultThreads.Borrower {
+
+    /** The message queue of an actor that may run on Akka's default dispatcher while it is quick. */
+    public interface Guest {
+
+        /** Has {@link DefaultThreads} run its mailbox, if it is quick now. Returns whether they do. */
+        boolean borrow(Runnable mailbox, DefaultThreads.Borrower pool);
+
+        /** Its mailbox is about to run on this thread. */
+        void isLent();
+    }
 
     /** About the time until a woken thread runs. */
     private static final long WAKING_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
@@ -46,6 +59,10 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
 
     private final int most;
     private volatile IntSupplier further = () -> 0;
+
+    /** Null while it borrows no thread from Akka. */
+    private volatile @Nullable LongConsumer lentFor;
+
     private final String name;
     private volatile SharedThreads.Borrower threads;
     private volatile boolean isShutdown;
@@ -81,6 +98,11 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
         threads = shared.new Borrower(name, arrives, this::work);
     }
 
+    /** Lets {@link Guest}s run on Akka's threads. After each run, that thread tells the listener how many nanoseconds it took. */
+    public void lendToGuests(LongConsumer listener) {
+        lentFor = listener;
+    }
+
     /** The number is asked for each time that the limit is checked. */
     public void raiseLimitBy(IntSupplier threadCount) {
         further = threadCount;
@@ -97,7 +119,31 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
 
     @Override
     public void execute(Runnable task) {
+        Guest guest = lentFor == null ? null : guestOf(task);
+        if (guest == null || !guest.borrow(task, this)) {
+            runOnOwnThread(task);
+        }
+    }
+
+    private static @Nullable Guest guestOf(Runnable task) {
+        return task instanceof Mailbox mailbox && mailbox.messageQueue() instanceof Guest guest ? guest : null;
+    }
+
+    @Override
+    public void runOnOwnThread(Runnable task) {
         add(withContext(task), waiting);
+    }
+
+    @Override
+    public void runLent(Runnable mailbox) {
+        Objects.requireNonNull(guestOf(mailbox)).isLent();
+        ThreadsOnDemand before = CURRENT.get();
+        CURRENT.set(this);
+        try {
+            Objects.requireNonNull(lentFor).accept(run(mailbox));
+        } finally {
+            CURRENT.set(before);
+        }
     }
 
     /** Agents do this only for pools that they know. A mailbox gets no context, since each of its messages has its own. */

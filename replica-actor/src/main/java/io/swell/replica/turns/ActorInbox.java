@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe, by the lock of the pace. Neither user code nor a callback runs under that.
  */
+@SuppressWarnings("ReferenceEquality") // identity is meant
 public final class ActorInbox implements RequestGauge.Actor {
 
     private final ActorLife<?> life;
@@ -61,7 +62,7 @@ public final class ActorInbox implements RequestGauge.Actor {
     /** Spares other actors the lock. The actor's thread only. */
     private boolean awaitsOwnMessage;
 
-    private boolean isCalled;
+    private volatile boolean isCalled;
 
     private boolean isRestarting;
     private boolean wasFull;
@@ -69,7 +70,15 @@ public final class ActorInbox implements RequestGauge.Actor {
     /** The actor gets no turn until the replica has {@linkplain #withdraw withdrawn} the waiting messages. */
     private volatile boolean hasSurplus;
 
-    /** Null unless the actor is behind a router. */
+    /** Whether its latest turn has left it sound, and with nothing open. Only the actor's thread writes it. */
+    private volatile boolean isClear;
+
+    /** The actor's thread, while it ends a request after a turn and is about to pull. Others only compare it with themselves. */
+    private @Nullable Thread endingTurn;
+
+    /** This and the next are null unless the actor is behind a router. */
+    private volatile @Nullable Puller puller;
+
     private volatile @Nullable ReplyOutbox outbox;
 
     public ActorInbox(ActorLife<?> life, ActorPace pace, ReplicaState.Terms terms) {
@@ -88,6 +97,15 @@ public final class ActorInbox implements RequestGauge.Actor {
         own.origin().hostActor();
         markers = new ChildMarkers(Adapter.toClassic(life.actor()), NestedCalls.of(own.system()));
         replica = own;
+    }
+
+    /** Lets the actor take the messages of this JVM's routers itself. To be called after {@link #measureIn}. */
+    public void pullWith(Puller.Letters letters) {
+        puller = replica == null ? null : new Puller(this, replica, letters);
+    }
+
+    public @Nullable Puller puller() {
+        return puller;
     }
 
     /** The actor gets no turn while that is full. */
@@ -173,32 +191,109 @@ public final class ActorInbox implements RequestGauge.Actor {
             }
             isCalled = true;
         }
+        call();
+    }
+
+    void call() {
         ThreadContext.NONE.run(life::call); // a restart after a failed turn would have this thread's context
     }
 
-    /** On the actor's thread: gives it the messages of the first request. Its other messages get their turn before the next one. */
+    /**
+     * On the actor's thread: gives it the messages of the first request, and lets it pull. Its other messages get their turn before the
+     * next request.
+     */
     void serve(TurnTaker actor) throws Exception {
-        if (open != null) {
-            if (!actor.isInTurn()) {
-                endOpenTurn();
+        Puller its = puller;
+        try {
+            if (open != null) {
+                if (!actor.isInTurn()) {
+                    endOpenTurn(true);
+                }
+            } else if (its == null || isCalled) {
+                serveFirst(actor);
             }
-            return;
+        } finally {
+            if (its != null && open == null) {
+                its.pull(actor);
+            }
         }
+    }
+
+    private void serveFirst(TurnTaker actor) throws Exception {
         Delivery delivery;
         synchronized (pace) {
             delivery = isPaused() ? null : waiting.peek();
             served = delivery;
         }
         try {
-            if (delivery != null && delivery.request != null) {
-                serve(actor, delivery, delivery.request);
+            ActiveRequest request = delivery == null ? null : delivery.request;
+            if (delivery != null && request != null) {
+                serve(actor, delivery, request);
             } else if (delivery != null) {
                 giveTurns(actor, delivery);
             }
         } finally {
             if (open == null) {
-                afterServing(delivery);
+                afterServing(delivery, true);
             }
+        }
+    }
+
+    /** Whether this is the actor's thread, which has just ended a turn and will pull next. It holds no lock then. */
+    public boolean isEndingTurn() {
+        return endingTurn == Thread.currentThread();
+    }
+
+    /** See {@link TurnQueue.Owner#loan}. */
+    Puller.@Nullable Loan loan() {
+        Puller its = puller;
+        return its == null || isCalled || open != null || !isClear ? null : its.loan();
+    }
+
+    boolean isClear() {
+        ReplyOutbox its = outbox;
+        return isClear && (its == null || !its.isFull());
+    }
+
+    /** Returns the time afterwards. If the message has not simply ended, the actor {@link #isServing} it still. */
+    long giveQuickTurn(TurnTaker actor, Delivery delivery, long nowNanos) {
+        return new Turn(actor, delivery, delivery.beginNext(), true).run(nowNanos);
+    }
+
+    /** On the actor's thread. */
+    boolean isServing(Delivery delivery) {
+        return served == delivery;
+    }
+
+    /** Measures what a request would: the CPU time of the actor's children, and of a dispatcher of its own. */
+    void hadQuickTurns(long sinceNanos) {
+        if (children != null && replica != null) {
+            children.turnHasEnded();
+            replica.gauge().borrowed().completes(sinceNanos, replica.system().name());
+        }
+    }
+
+    /** For a quick message that is still served, once it has its request. */
+    void afterBookedTurn(Delivery delivery) {
+        if (open == null) {
+            leave(delivery);
+            afterServing(delivery, false);
+        }
+    }
+
+    /** For a quick message that was booked during its turn, and has then simply ended. */
+    void endBooked(Delivery delivery) {
+        synchronized (pace) {
+            delivery.finish(0, null);
+        }
+        leave(delivery);
+        settle(delivery, true);
+    }
+
+    private static void leave(Delivery booked) {
+        ActiveRequest request = booked.request;
+        if (request != null) {
+            request.waits().leave(false, System.nanoTime());
         }
     }
 
@@ -217,7 +312,7 @@ public final class ActorInbox implements RequestGauge.Actor {
 
     private Done giveTurns(TurnTaker actor, Delivery delivery) {
         for (Turn turn = nextTurn(actor, delivery); turn != null; turn = nextTurn(actor, delivery)) {
-            turn.run();
+            var _ = turn.run(0);
         }
         return Done.done();
     }
@@ -231,7 +326,7 @@ public final class ActorInbox implements RequestGauge.Actor {
             if (delivery.waiting() == 0 || waiting.peek() != delivery || isPaused()) {
                 return null;
             }
-            Turn turn = new Turn(actor, delivery, delivery.beginNext());
+            Turn turn = new Turn(actor, delivery, delivery.beginNext(), false);
             if (delivery.waiting() == 0) {
                 waiting.remove();
             }
@@ -241,6 +336,10 @@ public final class ActorInbox implements RequestGauge.Actor {
 
     /** On the actor's thread, also if the actor has ended in that turn. */
     void endOpenTurn() {
+        endOpenTurn(false);
+    }
+
+    private void endOpenTurn(boolean pullsNext) {
         Turn turn = open;
         Delivery delivery = served;
         if (turn != null && delivery != null) {
@@ -248,12 +347,15 @@ public final class ActorInbox implements RequestGauge.Actor {
             synchronized (pace) {
                 state.hadOwnMessagesIn(turn);
             }
-            turn.end(delivery, null);
-            afterServing(delivery);
+            var _ = turn.end(delivery, null, false);
+            if (turn.isQuick) {
+                leave(delivery);
+            }
+            afterServing(delivery, pullsNext);
         }
     }
 
-    private void afterServing(@Nullable Delivery delivery) {
+    private void afterServing(@Nullable Delivery delivery, boolean pullsNext) {
         boolean hasNews;
         synchronized (pace) {
             served = null;
@@ -272,7 +374,12 @@ public final class ActorInbox implements RequestGauge.Actor {
             children.turnHasEnded();
         }
         if (delivery != null && !delivery.end.isDone()) {
-            settle(delivery, false);
+            endingTurn = pullsNext ? Thread.currentThread() : null;
+            try {
+                settle(delivery, false);
+            } finally {
+                endingTurn = null;
+            }
         }
         if (hasNews || hasSurplus) {
             wakeReplica();
@@ -282,7 +389,7 @@ public final class ActorInbox implements RequestGauge.Actor {
 
     /** Needs the lock. An actor that is not called for the messages that have gone owes no turn, and must not count as stuck. */
     private void noteIfCaughtUp() {
-        if (!isCalled && waiting.isEmpty()) {
+        if (!isCalled && waiting.isEmpty() && served == null) {
             state.caughtUp();
         }
     }
@@ -431,43 +538,64 @@ public final class ActorInbox implements RequestGauge.Actor {
         private boolean isAsk;
         private boolean isCall;
         private long waitedNanos;
+        private Class<?> type = Void.class;
+        private long beganNanos;
 
-        Turn(TurnTaker actor, Delivery delivery, int index) {
+        /** Whether it has begun without a request. */
+        private final boolean isQuick;
+
+        /** The thread of a quick message, during its {@code receive}. Others only compare it with themselves. */
+        private @Nullable Thread receiving;
+
+        /** Such a reply is noted with the turn's end, which saves two locks and a clock read. */
+        private boolean hasRepliedInTurn;
+
+        Turn(TurnTaker actor, Delivery delivery, int index, boolean isQuick) {
+            this.isQuick = isQuick;
             this.actor = actor;
             this.delivery = delivery;
             this.index = index;
         }
 
-        void run() {
+        /** Returns the time afterwards. Only a quick message needs the present one. */
+        long run(long nowNanos) {
             Delivery own = Objects.requireNonNull(delivery);
             Delivery.Letter letter;
             try {
                 letter = own.letters.open(index, this);
                 isCall = letter.until() == Until.RESPONSE;
-                intercepted = own.request != null && !isCall ? own.request.interceptMessage() : null;
+                ActiveRequest request = own.request;
+                intercepted = request != null && !isCall ? request.interceptMessage() : null;
                 if (intercepted != null) {
                     intercepted.run("", new Object[] {letter.original()}, () -> this);
                 }
             } catch (Throwable refused) {
                 synchronized (pace) {
                     failure = refused;
-                    state.withdrawn(1);
+                    served = own;
+                    state.withdrawn(isQuick ? 0 : 1);
                     state.forget(this);
                 }
                 carryOut();
-                return;
+                return nowNanos;
             }
             if (markers != null) {
                 markers.turnBegins();
                 life.routine();
             }
-            begin(own, letter);
+            begin(own, letter, isQuick ? nowNanos : System.nanoTime());
+            receiving = isQuick ? Thread.currentThread() : null;
             Throwable ofScope = receive(letter.message());
+            receiving = null;
             if (ofScope == null && actor.isInTurn()) {
                 open = this;
-            } else {
-                end(own, ofScope);
+                if (hasRepliedInTurn) {
+                    hasRepliedInTurn = false;
+                    accept(null);
+                }
+                return System.nanoTime();
             }
+            return end(own, ofScope, isQuick);
         }
 
         /** Returns what an interceptor's scope has thrown. */
@@ -487,16 +615,24 @@ public final class ActorInbox implements RequestGauge.Actor {
             }
         }
 
-        void end(Delivery own, @Nullable Throwable ofScope) {
+        /** Returns the time. A turn that {@code mayBeAll} leaves nothing to do if it has ended its message without a failure. */
+        long end(Delivery own, @Nullable Throwable ofScope, boolean mayBeAll) {
             Throwable thrown = ofScope == null ? actor.endTurn() : ofScope;
             boolean isStashed = thrown == null && actor.hasStashed();
-            if (thrown == null && markers != null && !hasEnded() && !isStashed) {
+            if (thrown == null && markers != null && !hasRepliedInTurn && !hasEnded() && !isStashed) {
                 followChild(markers);
             }
             long nowNanos = System.nanoTime();
             long nestedNanos = own.nestedWaitNanos();
             List<Visit> overtaken;
+            Puller its = isCall ? null : puller;
+            boolean hasEndedInTurn;
+            boolean isAll;
+            boolean hasNews = false;
             synchronized (pace) {
+                if (hasRepliedInTurn) {
+                    var _ = state.ends(this, false, nestedNanos, nowNanos);
+                }
                 if (isStashed) {
                     state.passedToStash(this);
                 } else if (thrown != null) {
@@ -510,9 +646,31 @@ public final class ActorInbox implements RequestGauge.Actor {
                 hasSurplus = !waiting.isEmpty()
                         && state.hasTakenTooMany(nowNanos)
                         && waiting.getLast().mayBeGivenBack();
+                hasEndedInTurn = verdict() == Verdict.DONE;
+                if (its != null && isClear != (state.endsInTurn() && state.isSound(nowNanos))) {
+                    isClear = !isClear;
+                }
+                isAll = mayBeAll && hasEndedInTurn && failure == null && delivery != null;
+                if (isAll) {
+                    delivery = null;
+                    served = null;
+                    hasNews = wasFull || hasSurplus;
+                    wasFull = false;
+                }
             }
-            carryOut();
+            if (its != null) {
+                its.turnTook(type, nowNanos - beganNanos, hasEndedInTurn);
+            }
+            if (isAll) {
+                ended();
+            } else {
+                carryOut();
+            }
             carryOutAll(overtaken);
+            if (hasNews) {
+                wakeReplica();
+            }
+            return nowNanos;
         }
 
         private void followChild(ChildMarkers below) {
@@ -545,12 +703,16 @@ public final class ActorInbox implements RequestGauge.Actor {
             }
         }
 
-        private void begin(Delivery own, Delivery.Letter letter) {
-            long nowNanos = System.nanoTime();
+        private void begin(Delivery own, Delivery.Letter letter, long nowNanos) {
+            type = letter.original().getClass();
+            beganNanos = nowNanos;
             synchronized (pace) {
+                if (isQuick) {
+                    served = own;
+                    state.delivered(1, nowNanos);
+                }
                 waitedNanos = nowNanos - own.deliveredNanos;
-                isAsk = state.turnBegins(this, letter.original().getClass(), letter.until(), nowNanos)
-                        && delivery != null;
+                isAsk = state.turnBegins(this, type, letter.until(), nowNanos) && delivery != null;
             }
             if (isAsk && replica != null) {
                 replica.origin().askBegins(own.chain());
@@ -559,6 +721,10 @@ public final class ActorInbox implements RequestGauge.Actor {
 
         @Override
         public void accept(@Nullable Throwable error) {
+            if (error == null && receiving == Thread.currentThread()) {
+                hasRepliedInTurn = true;
+                return;
+            }
             Delivery own = delivery;
             long nestedNanos = own == null ? 0 : own.nestedWaitNanos();
             long nowNanos = System.nanoTime();

@@ -33,6 +33,7 @@ import io.swell.replica.inspection.StashWatch;
 import io.swell.replica.inspection.Supervision;
 import io.swell.replica.inspection.TimerWait;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.threads.DefaultThreads;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -279,7 +280,8 @@ public final class ActorLife<M> extends BehaviorInterceptor<Object, Object> impl
                         : Behaviors.same();
             });
         });
-        context.system().systemActorOf(listener, "swell-readiness-" + LISTENERS.incrementAndGet(), Props.empty());
+        context.system()
+                .systemActorOf(listener, "swell-readiness-" + LISTENERS.incrementAndGet(), DefaultThreads.props());
     }
 
     /** Has the actor call {@link ActorInbox#serve}, behind the messages in its mailbox. It also does so after each setup. */
@@ -570,6 +572,11 @@ public final class ActorLife<M> extends BehaviorInterceptor<Object, Object> impl
         if (left > 0) {
             requests.leftStash(left, failure);
         }
+    }
+
+    @Override
+    public Puller.@Nullable Loan loan() {
+        return classic == null ? requireNonNull(inbox).loan() : null;
     }
 
     @Override

@@ -114,6 +114,11 @@ final class ClassicTurns implements TurnTaker, TurnQueue.Owner {
     }
 
     @Override
+    public Puller.@Nullable Loan loan() {
+        return inbox.loan();
+    }
+
+    @Override
     public void look(boolean hadOwnMessage) {
         if (!hasLooked) {
             hasLooked = true;

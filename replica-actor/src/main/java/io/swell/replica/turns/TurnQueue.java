@@ -8,6 +8,8 @@ import akka.dispatch.Envelope;
 import akka.dispatch.Mailbox;
 import akka.dispatch.MessageDispatcher;
 import akka.dispatch.MessageQueue;
+import io.swell.replica.threads.ThreadsOnDemand;
+import io.swell.shared.threads.DefaultThreads;
 import io.swell.shared.trace.ThreadContext;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,7 +23,7 @@ import scala.collection.immutable.List$;
  * <p>Akka has no hook around a message. So when Akka asks for the next one, this queue has the actor's cell {@link #invoke} the requests,
  * each as a message of its own. A turn is then a block of code with a beginning and an end, on the actor's thread.
  */
-public class TurnQueue implements MessageQueue {
+public class TurnQueue implements MessageQueue, ThreadsOnDemand.Guest {
 
     /** Its methods run on the actor's thread, between two messages. */
     interface Owner {
@@ -34,6 +36,11 @@ public class TurnQueue implements MessageQueue {
 
         /** The actor has started, or may have had messages. Those that it has unstashed are done. */
         default void look(boolean hadOwnMessage) {}
+
+        /** Null unless it has only quick messages to give now. A guess on other threads. */
+        default Puller.@Nullable Loan loan() {
+            return null;
+        }
 
         void actorHasEnded();
     }
@@ -66,7 +73,10 @@ public class TurnQueue implements MessageQueue {
     /** The thread that passes a request through {@link #enqueue}. Others only compare it with themselves. */
     private @Nullable Thread stamping;
 
+    private @Nullable DefaultThreads lender;
+
     // The actor's thread only.
+    private @Nullable Thread lent;
     private @Nullable Envelope stamped;
 
     /** Of the inner queue's messages, so many come before the owner serves. */
@@ -107,6 +117,28 @@ public class TurnQueue implements MessageQueue {
     /** The present instance of a classic actor. On its thread. */
     final @Nullable Object instance() {
         return cell.actor();
+    }
+
+    /** Only the turns of requests are timed, so the actor's other messages, and its restart, need one of Swell's threads. */
+    private Puller.@Nullable Loan loan() {
+        Owner its = owner;
+        return its == null || inner.hasMessages() || !isOpen() ? null : its.loan();
+    }
+
+    @Override
+    public final boolean borrow(Runnable mailbox, DefaultThreads.Borrower pool) {
+        Puller.Loan loan = loan();
+        if (loan == null) {
+            return false;
+        }
+        DefaultThreads threads = lender == null ? DefaultThreads.of(cell.system()) : lender;
+        lender = threads;
+        return threads.lend(mailbox, pool, loan == Puller.Loan.LAZY);
+    }
+
+    @Override
+    public final void isLent() {
+        lent = Thread.currentThread();
     }
 
     /** Has the owner serve. Calls that come before it does count as one. */
@@ -214,6 +246,9 @@ public class TurnQueue implements MessageQueue {
                 boolean hadOwnMessage = owesLook;
                 owesLook = false;
                 its.look(hadOwnMessage);
+            }
+            if (lent == Thread.currentThread() && loan() == null) {
+                return null;
             }
             Envelope next = nextAhead();
             if (next != null || ahead == NOT_COUNTED) {

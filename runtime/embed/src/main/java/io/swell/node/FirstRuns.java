@@ -6,6 +6,7 @@ import akka.actor.typed.ExtensionId;
 import io.swell.controller.LocalController;
 import io.swell.handle.reports.ControllerAbsence;
 import io.swell.shared.annotation.InternalApi;
+import io.swell.shared.threads.DefaultThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -62,6 +63,6 @@ public final class FirstRuns implements Extension {
                         waited -> CompletableFuture.allOf(steps.stream()
                                 .map(step -> step.get().toCompletableFuture())
                                 .toArray(CompletableFuture[]::new)),
-                        system.executionContext());
+                        DefaultThreads.context(system));
     }
 }

@@ -4,12 +4,12 @@ import akka.actor.AddressFromURIString;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
-import io.swell.handle.actor.HandleThreads;
 import io.swell.node.providers.ProcessPools;
 import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.config.SwellSettings;
+import io.swell.shared.threads.DefaultThreads;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Map;
@@ -84,6 +84,6 @@ public final class GuestNode {
 
     /** Such a node expects no calls. */
     static boolean isLightened(Config config) {
-        return config.hasPath(HandleThreads.CALLERS);
+        return config.hasPath(DefaultThreads.CALLERS);
     }
 }

@@ -25,6 +25,7 @@ import io.swell.shared.config.ConfigProblem;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.ManagementSettings;
 import io.swell.shared.probes.DataCenter;
+import io.swell.shared.threads.DefaultThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -137,7 +138,7 @@ public final class Joining {
                                         reason(system.settings().config()));
                             }
                         },
-                        system.executionContext());
+                        DefaultThreads.context(system));
     }
 
     /** The setting that keeps the cluster's members from becoming {@code Up}; it may also be one for a role. */
@@ -171,7 +172,7 @@ public final class Joining {
         };
         ActorRef watch = Adapter.toClassic(system.systemActorOf(
                 Behaviors.receiveMessage(quarantine -> {
-                    system.scheduler().scheduleOnce(AFTER_QUARANTINE, check, system.executionContext());
+                    system.scheduler().scheduleOnce(AFTER_QUARANTINE, check, DefaultThreads.context(system));
                     return Behaviors.stopped();
                 }),
                 "swell-quarantine-watch",

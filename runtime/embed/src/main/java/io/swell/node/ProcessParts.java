@@ -85,6 +85,7 @@ import io.swell.shared.protocol.PusherCommand;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.service.JsonMethodCall;
 import io.swell.shared.removal.RemovedDeployments;
+import io.swell.shared.threads.DefaultThreads;
 import io.swell.shared.timer.PreciseTimer;
 import io.swell.shared.transport.SampleCall;
 import java.io.File;
@@ -440,7 +441,7 @@ public final class ProcessParts implements HandleRegistry {
     }
 
     private <T> ActorRef<T> spawn(Behavior<T> behavior, String name) {
-        return spawn(behavior, name, Props.empty());
+        return spawn(behavior, name, DefaultThreads.props());
     }
 
     private <T> ActorRef<T> spawn(Behavior<T> behavior, String name, Props props) {

@@ -83,7 +83,8 @@ final class DispatcherFeatures {
                 .whenSent("a")
                 .shows("caller: default-dispatcher")
                 .butInLocalPool(PoolDifference.DISPATCHER, "caller: swell")
-                .butWithSwell(Difference.DISPATCHER, "caller: swell");
+                .butWithSwell(Difference.DISPATCHER, "caller: swell")
+                .butOnceQuick("caller: default-dispatcher");
     }
 
     static Feature runsOnTheDispatcherOfATypedPoolsRoutees() {
@@ -91,7 +92,8 @@ final class DispatcherFeatures {
                 .inTypedPool(pool -> pool.withRouteeProps(DispatcherSelector.fromConfig("files-dispatcher")))
                 .whenSent("a")
                 .shows("caller: files-dispatcher")
-                .butWithSwell(Difference.DISPATCHER, "caller: swell");
+                .butWithSwell(Difference.DISPATCHER, "caller: swell")
+                .butOnceQuick("caller: default-dispatcher");
     }
 
     static Feature leavesAClassicChildOnTheDefaultDispatcher() {

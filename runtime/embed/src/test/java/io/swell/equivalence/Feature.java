@@ -3,11 +3,14 @@ package io.swell.equivalence;
 import akka.actor.AbstractActor;
 import akka.actor.Props;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.BehaviorInterceptor;
+import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.PoolRouter;
 import akka.actor.typed.javadsl.Routers;
+import akka.pattern.Patterns;
 import akka.routing.RoundRobinPool;
 import io.swell.NodeBuilder;
 import io.swell.Swell;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -55,8 +59,30 @@ final class Feature {
         @Override
         public Receive createReceive() {
             return receiveBuilder()
+                    .matchEquals(
+                            WARM_UP, _ -> reply(this, Thread.currentThread().getName()))
                     .matchAny(message -> reaction.receive(this, message, trace))
                     .build();
+        }
+    }
+
+    /** The actor's own code never sees it. */
+    private static final String WARM_UP = "warm-up";
+
+    /** An actor with a dispatcher of its own never gets a thread of the default one. */
+    private static final int MOST_WARM_UPS = 1_000;
+
+    private static final class WarmingUp extends BehaviorInterceptor<Object, Object> {
+        WarmingUp() {
+            super(Object.class);
+        }
+
+        @Override
+        public Behavior<Object> aroundReceive(
+                TypedActorContext<Object> context, Object message, ReceiveTarget<Object> target) {
+            return message instanceof Ask ask && ask.is(WARM_UP)
+                    ? ask.answer(Thread.currentThread().getName())
+                    : target.apply(context, message);
         }
     }
 
@@ -138,7 +164,12 @@ final class Feature {
 
     Feature butWithSwell(Difference row, String... lines) {
         differences.add(row);
-        return expect(lines, Place.ONE_NODE, Place.TWO_NODES);
+        return expect(lines, Place.ONE_NODE, Place.WARM, Place.TWO_NODES);
+    }
+
+    /** What an actor shows that has been quick for long enough to run on Akka's threads. */
+    Feature butOnceQuick(String... lines) {
+        return expect(lines, Place.WARM);
     }
 
     Feature butBetweenNodes(Difference row, String... lines) {
@@ -191,9 +222,29 @@ final class Feature {
                 : Swell.pool(trace.id(), classicPool.apply(new RoundRobinPool(actors)), classicProps(trace));
     }
 
-    void register(NodeBuilder node, Trace trace) {
+    /** Returns whether the actors have run on the default dispatcher. Of classic ones, only those that are {@link #reacting} take part. */
+    boolean warmUp(Caller caller) {
+        if (!isTyped() && classicProps(caller.trace).actorClass() != Reacting.class) {
+            return false;
+        }
+        int lent = 0;
+        for (int sent = 0; sent < actors * MOST_WARM_UPS && lent < actors * 100; sent++) {
+            CompletionStage<Object> thread = isTyped()
+                    ? Patterns.askWithReplyTo(
+                            caller.router, to -> new Ask(WARM_UP, Adapter.toTyped(to)), Trace.PATIENCE)
+                    : Patterns.ask(caller.router, WARM_UP, Trace.PATIENCE);
+            lent += thread.toCompletableFuture().join().toString().contains("default-dispatcher") ? 1 : 0;
+        }
+        return lent > 0;
+    }
+
+    void register(NodeBuilder node, Trace trace, Place place) {
         if (subject instanceof Typed typed) {
-            node.actor(trace.id(), Protocol.class, typed.behavior().apply(trace));
+            Behavior<Object> behavior = typed.behavior().apply(trace);
+            node.actor(
+                    trace.id(),
+                    Protocol.class,
+                    place == Place.WARM ? Behaviors.intercept(WarmingUp::new, behavior) : behavior);
         } else {
             node.actor(trace.id(), Object.class, classicProps(trace));
         }

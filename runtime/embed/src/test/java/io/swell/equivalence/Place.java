@@ -8,6 +8,8 @@ enum Place {
     LOCAL_POOL,
     /** Behind Swell's router, on its caller's node. */
     ONE_NODE,
+    /** The same after so many quick messages that the actor takes them without requests, on Akka's threads. */
+    WARM,
     /** Behind Swell's router, on another node than its caller. */
     TWO_NODES
 }

@@ -26,6 +26,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Plays each feature of Akka's manual in Akka's pool, in Swell's local pool, and behind Swell's router on one node and on two. The traces must be equal, unless the feature
+ * Plays each feature of Akka's manual in Akka's pool, in Swell's local pool, and behind Swell's router on one node, there after a warm-up, and on two. The traces must be equal, unless the feature
  * names a row of the manual's table of differences. A feature is a static method of a chapter that returns a {@link Feature}.
  */
 class PoolEquivalenceTest {
@@ -54,6 +55,8 @@ class PoolEquivalenceTest {
             SerializationFeatures.class,
             PersistenceFeatures.class);
 
+    private static final List<Place> BEHIND_ROUTER = List.of(Place.ONE_NODE, Place.WARM, Place.TWO_NODES);
+
     private static final int PLAYS_AT_ONCE = 50;
 
     /** Each broken play waits out its patience, and a broken cluster breaks all of them. */
@@ -66,10 +69,11 @@ class PoolEquivalenceTest {
         }
 
         Stream<Trace> behindRouter() {
-            return Stream.of(trace(Place.ONE_NODE), trace(Place.TWO_NODES));
+            return BEHIND_ROUTER.stream().map(this::trace);
         }
     }
 
+    private final AtomicInteger warmed = new AtomicInteger();
     private @Nullable AutoCloseable running;
 
     @TestFactory
@@ -89,6 +93,7 @@ class PoolEquivalenceTest {
         } finally {
             threads.shutdownNow();
         }
+        assertThat(warmed).as("features whose actors were warm").hasValueGreaterThanOrEqualTo(cases.size() / 3);
         // The traces are read after the last play, so that a line too many has had time to show.
         return cases.stream().map(PoolEquivalenceTest::verdictOn);
     }
@@ -165,11 +170,11 @@ class PoolEquivalenceTest {
     }
 
     private static NodeBuilder register(List<Case> cases, NodeBuilder node) {
-        cases.forEach(it -> it.behindRouter().forEach(trace -> it.feature().register(node, trace)));
+        cases.forEach(it -> BEHIND_ROUTER.forEach(place -> it.feature().register(node, it.trace(place), place)));
         return node;
     }
 
-    private static void play(Case played, Place place, NearAndFar nodes) {
+    private void play(Case played, Place place, NearAndFar nodes) {
         Feature feature = played.feature();
         Trace trace = played.trace(place);
         Swell home = place == Place.TWO_NODES ? nodes.far : nodes.near;
@@ -177,9 +182,13 @@ class PoolEquivalenceTest {
             Props router = switch (place) {
                 case POOL -> feature.pool(trace);
                 case LOCAL_POOL -> feature.localPool(trace);
-                case ONE_NODE, TWO_NODES -> feature.router(home, trace);
+                case ONE_NODE, WARM, TWO_NODES -> feature.router(home, trace);
             };
-            feature.script().play(new Caller(home.system().classicSystem(), router, feature.isTyped(), trace));
+            Caller caller = new Caller(home.system().classicSystem(), router, feature.isTyped(), trace);
+            if (place == Place.WARM && feature.warmUp(caller)) {
+                warmed.incrementAndGet();
+            }
+            feature.script().play(caller);
             int expected = feature.expectedTrace(place).size();
             trace.await("the other lines", lines -> lines.size() >= expected);
         } catch (Exception e) {

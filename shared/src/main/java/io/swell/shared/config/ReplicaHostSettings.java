@@ -77,7 +77,8 @@ public record ReplicaHostSettings(
     static Optional<ReplicaHostSettings> read(ConfigSection section) {
         ConfigSection dispatcher = section.section("user-code-dispatcher");
         // Only checked here; the threads are made from Akka's settings. Akka would ignore these keys in a dispatcher.
-        for (String key : List.of("virtual-threads", "virtual-threads-for-services")) {
+        for (String key :
+                List.of("virtual-threads", "virtual-threads-for-services", "quick-actors-on-default-dispatcher")) {
             section.read(key, ValueType.TRUTH);
             dispatcher.require(!dispatcher.keys().contains(key), key, "must stand directly under swell.replica-host");
         }

@@ -9,6 +9,7 @@ import akka.actor.typed.receptionist.Receptionist;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand.FindRemoved;
 import io.swell.shared.protocol.RemovedAnswer;
+import io.swell.shared.threads.DefaultThreads;
 import io.swell.shared.transport.ServiceKeys;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class RemovedDeployments implements Extension {
 
     private RemovedDeployments(ActorSystem<?> system) {
         this.system = system;
-        system.scheduler().scheduleWithFixedDelay(INTERVAL, INTERVAL, this::check, system.executionContext());
+        system.scheduler().scheduleWithFixedDelay(INTERVAL, INTERVAL, this::check, DefaultThreads.context(system));
     }
 
     public static RemovedDeployments get(ActorSystem<?> system) {
@@ -70,7 +71,7 @@ public final class RemovedDeployments implements Extension {
     public void check() {
         if (!unused.isEmpty()) {
             among(List.copyOf(unused), INTERVAL)
-                    .thenAcceptAsync(removed -> removed.forEach(this::forget), system.executionContext());
+                    .thenAcceptAsync(removed -> removed.forEach(this::forget), DefaultThreads.context(system));
         }
     }
 

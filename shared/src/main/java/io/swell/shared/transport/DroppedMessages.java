@@ -5,7 +5,6 @@ import akka.actor.Address;
 import akka.actor.Dropped;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import io.swell.shared.protocol.HandleCommand;
@@ -13,6 +12,7 @@ import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.LargeMessage;
 import io.swell.shared.protocol.PackedCalls;
 import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.threads.DefaultThreads;
 import java.time.Duration;
 import java.util.function.Predicate;
 
@@ -43,7 +43,7 @@ final class DroppedMessages {
                         .scheduleOnce(
                                 PAUSE,
                                 () -> recipient.tell(dropped.message(), dropped.sender()),
-                                system.executionContext());
+                                DefaultThreads.context(system));
             }
             return Behaviors.same();
         });
@@ -51,7 +51,8 @@ final class DroppedMessages {
         system.classicSystem()
                 .eventStream()
                 .subscribe(
-                        Adapter.toClassic(system.systemActorOf(sender, "swell-dropped-messages", Props.empty())),
+                        Adapter.toClassic(
+                                system.systemActorOf(sender, "swell-dropped-messages", DefaultThreads.props())),
                         Dropped.class);
     }
 

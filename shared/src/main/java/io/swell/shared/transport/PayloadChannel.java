@@ -11,7 +11,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
-import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
@@ -29,6 +28,7 @@ import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.threads.DefaultThreads;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -185,20 +185,20 @@ public final class PayloadChannel implements Extension {
         this.unsentReplies = new UnsentReplies(
                 Runtime.getRuntime().maxMemory(),
                 this::isReachable,
-                system.dispatcher(),
+                DefaultThreads.context(system),
                 task -> after(FIRST_PAUSE, task));
         this.transfers = new OutgoingTransfers(this::longestPiece, this::sendStep);
         this.replyLosses = new ReplyLosses(system, this::after);
-        typed.systemActorOf(ArrivedReplies.answering(), ArrivedReplies.NAME, Props.empty());
+        typed.systemActorOf(ArrivedReplies.answering(), ArrivedReplies.NAME, DefaultThreads.props());
         this.largeMessages = typed.systemActorOf(
                 LargeMessages.create(
                         transfers,
                         self -> new IncomingTransfers(longestInPieces, mostWaitingBytes, self, this::sendStep),
                         this::isGone),
                 NAME,
-                Props.empty());
+                DefaultThreads.props());
         // Other processes take the sign to mean that the actors above exist.
-        typed.systemActorOf(Behaviors.ignore(), own.sign(), Props.empty());
+        typed.systemActorOf(Behaviors.ignore(), own.sign(), DefaultThreads.props());
         CoordinatedShutdown.get(system)
                 .addTask(CoordinatedShutdown.PhaseBeforeClusterShutdown(), "swell-large-replies", this::repliesSent);
         DroppedMessages.sendAgain(typed, this::isGone);
@@ -421,7 +421,7 @@ public final class PayloadChannel implements Extension {
 
     /** For the replies of one actor. */
     public ReplyOutbox newOutbox(DeploymentId deployment) {
-        return new ReplyOutbox(deployment, this, unsentReplies, replyLosses, system.dispatcher());
+        return new ReplyOutbox(deployment, this, unsentReplies, replyLosses, DefaultThreads.context(system));
     }
 
     /**
@@ -598,7 +598,7 @@ public final class PayloadChannel implements Extension {
 
     private void after(Duration pause, Runnable task) {
         try {
-            system.scheduler().scheduleOnce(pause, task, system.dispatcher());
+            system.scheduler().scheduleOnce(pause, task, DefaultThreads.context(system));
         } catch (IllegalStateException hasTerminated) {
             // Nothing is sent any more.
         }

@@ -3,7 +3,6 @@ package io.swell.controller.cycle.cluster;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.Props;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
@@ -11,6 +10,7 @@ import io.swell.controller.saved.ControllerData;
 import io.swell.controller.status.history.HistoryActor;
 import io.swell.shared.probes.DataCenter;
 import io.swell.shared.protocol.HistoryCommand;
+import io.swell.shared.threads.DefaultThreads;
 import java.util.List;
 
 /**
@@ -42,7 +42,7 @@ public final class ControllerHosts {
                             .map(member -> history(system, member))
                             .toList()),
                     HistoryCommand.ACTOR_NAME,
-                    Props.empty());
+                    DefaultThreads.props());
         }
     }
 

@@ -14,6 +14,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.probes.DataCenter;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.DirectoryCommand;
+import io.swell.shared.threads.DefaultThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -76,7 +77,7 @@ public final class DifferingFile {
     }
 
     private void checkLater() {
-        system.scheduler().scheduleOnce(INTERVAL, this::check, system.executionContext());
+        system.scheduler().scheduleOnce(INTERVAL, this::check, DefaultThreads.context(system));
     }
 
     private void check() {
@@ -147,7 +148,7 @@ public final class DifferingFile {
                             return differences(rest, found);
                         },
                         CompletableFuture.delayedExecutor(
-                                PAUSE_MILLIS, TimeUnit.MILLISECONDS, system.executionContext()));
+                                PAUSE_MILLIS, TimeUnit.MILLISECONDS, DefaultThreads.context(system)));
     }
 
     /** Nothing for a deployment that was applied, since that counts before all files. */

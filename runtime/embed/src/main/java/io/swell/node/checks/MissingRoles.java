@@ -7,6 +7,7 @@ import akka.cluster.MemberStatus;
 import com.typesafe.config.Config;
 import io.swell.node.NodeRoles;
 import io.swell.shared.probes.DataCenter;
+import io.swell.shared.threads.DefaultThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +40,8 @@ public final class MissingRoles {
                     "This node has no role of Swell, so it runs no replicas: {}.",
                     NodeRoles.adviceToAdd(List.of("controller", "replica", "handle"), config));
         }
-        cluster.registerOnMemberUp(
-                () -> system.scheduler().scheduleOnce(DELAY, () -> check(cluster, config), system.executionContext()));
+        cluster.registerOnMemberUp(() ->
+                system.scheduler().scheduleOnce(DELAY, () -> check(cluster, config), DefaultThreads.context(system)));
     }
 
     private static void check(Cluster cluster, Config config) {

@@ -7,11 +7,11 @@ import akka.actor.CoordinatedShutdown;
 import akka.actor.Identify;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.event.Logging;
 import io.swell.node.Joining;
+import io.swell.shared.threads.DefaultThreads;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -41,7 +41,7 @@ public final class OtherToolkitWatch {
             }
             return Behaviors.same();
         });
-        ActorRef actor = Adapter.toClassic(system.systemActorOf(watch, "swell-other-toolkit", Props.empty()));
+        ActorRef actor = Adapter.toClassic(system.systemActorOf(watch, "swell-other-toolkit", DefaultThreads.props()));
         system.classicSystem().eventStream().subscribe(actor, Logging.Warning.class);
     }
 

@@ -6,13 +6,13 @@ import akka.actor.ActorRefWithCell;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.singleton.ClusterSingletonManagerSettings;
 import com.typesafe.config.Config;
 import io.swell.shared.protocol.EntityTypes;
 import io.swell.shared.protocol.EntityTypes.Coordinator;
 import io.swell.shared.protocol.GetEntityTypes;
+import io.swell.shared.threads.DefaultThreads;
 import java.lang.reflect.Field;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +41,7 @@ public final class LocalEntities {
                 question.replyTo().tell(read(system));
                 return Behaviors.same();
             });
-            var _ = system.systemActorOf(answers, NAME, Props.empty());
+            var _ = system.systemActorOf(answers, NAME, DefaultThreads.props());
         }
     }
 

@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
-import akka.actor.typed.Props;
 import io.swell.controller.nodes.providers.PoolGate;
 import io.swell.node.Joining;
 import io.swell.node.remoting.MovedHosts;
@@ -13,6 +12,7 @@ import io.swell.node.remoting.ShutdownDeadline;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.protocol.SeedCommand;
 import io.swell.shared.protocol.SeedCommand.Stop;
+import io.swell.shared.threads.DefaultThreads;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -95,7 +95,8 @@ public final class ClusterFormation extends ExtensionId<ClusterFormation.Started
                 Joining.giveUpIfQuarantined(system); // the quarantine may come before the program starts Swell
             }
             PoolGate.get(system).guardWith(() -> PoolLease.NONE.at(0)); // until the actor has started
-            return new Started(system.systemActorOf(SeedNodes.create(settings), SeedNodes.NAME, Props.empty()));
+            return new Started(
+                    system.systemActorOf(SeedNodes.create(settings), SeedNodes.NAME, DefaultThreads.props()));
         } catch (InvalidConfiguration e) {
             LOG.debug("Swell refuses this configuration when it starts.", e);
             return new Started(null);

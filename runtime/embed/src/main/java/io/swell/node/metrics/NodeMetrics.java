@@ -27,6 +27,7 @@ import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.removal.RemovedDeployments;
+import io.swell.shared.threads.DefaultThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -145,7 +146,7 @@ public final class NodeMetrics implements Extension {
         if (refreshesRegularly) {
             refreshRegularly();
         }
-        next.scheduler().scheduleWithFixedDelay(UNUSED, UNUSED, this::forgetUnused, next.executionContext());
+        next.scheduler().scheduleWithFixedDelay(UNUSED, UNUSED, this::forgetUnused, DefaultThreads.context(next));
 
         CoordinatedShutdown.get(next)
                 .addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "swell-metrics", () -> {
@@ -208,7 +209,8 @@ public final class NodeMetrics implements Extension {
     public void refreshRegularly() {
         refreshesRegularly = true;
         system().scheduler()
-                .scheduleWithFixedDelay(REFRESHED_EVERY, REFRESHED_EVERY, this::refresh, system().executionContext());
+                .scheduleWithFixedDelay(
+                        REFRESHED_EVERY, REFRESHED_EVERY, this::refresh, DefaultThreads.context(system()));
     }
 
     /** Updates the controller's metrics, and ends those of removed deployments. */
@@ -220,7 +222,7 @@ public final class NodeMetrics implements Extension {
         return RemovedDeployments.get(system())
                 .among(counted, REMOVALS_LIMIT)
                 .thenAccept(removed -> count(() -> forget(removed)))
-                .thenRunAsync(() -> count(requests::complete), system().executionContext())
+                .thenRunAsync(() -> count(requests::complete), DefaultThreads.context(system()))
                 .thenCombine(refreshController(), (forgotten, done) -> done);
     }
 
@@ -256,7 +258,7 @@ public final class NodeMetrics implements Extension {
                 .map(controller -> AskPattern.<ControllerCommand, ClusterMetrics>ask(
                         controller, GetMetrics::new, ANSWER_LIMIT, system().scheduler()))
                 .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("it runs elsewhere")))
-                .thenApplyAsync(ClusterMetrics::planned, system().executionContext())
+                .thenApplyAsync(ClusterMetrics::planned, DefaultThreads.context(system()))
                 .handle((metrics, absence) -> {
                     if (metrics == null) {
                         cluster.hide();

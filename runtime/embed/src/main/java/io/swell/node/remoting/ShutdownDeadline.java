@@ -5,6 +5,7 @@ import akka.actor.ActorRef;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.PoisonPill;
 import akka.actor.typed.ActorSystem;
+import io.swell.shared.threads.DefaultThreads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -35,7 +36,7 @@ public final class ShutdownDeadline {
 
     private static void stopWaitingAfter(Duration limit, ActorSystem<?> system) {
         try {
-            system.scheduler().scheduleOnce(limit, () -> stopWaiting(system), system.executionContext());
+            system.scheduler().scheduleOnce(limit, () -> stopWaiting(system), DefaultThreads.context(system));
         } catch (IllegalStateException schedulerHasStopped) {
             // The system has terminated already: a late task of the shutdown can outlive it.
         }

@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Member;
@@ -15,6 +14,7 @@ import io.swell.shared.pauses.PauseWatch;
 import io.swell.shared.protocol.NotableRequests;
 import io.swell.shared.protocol.RequestsCommand;
 import io.swell.shared.protocol.RequestsCommand.GetRequests;
+import io.swell.shared.threads.DefaultThreads;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public final class RequestBookActor {
 
     /** Starts the actor of this process. */
     public static void start(ActorSystem<?> system, RequestBook book) {
-        var _ = system.systemActorOf(create(book, system), NAME, Props.empty());
+        var _ = system.systemActorOf(create(book, system), NAME, DefaultThreads.props());
     }
 
     private static Behavior<RequestsCommand> create(RequestBook book, ActorSystem<?> system) {

@@ -2,7 +2,6 @@ package io.swell.node.requests;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.cluster.Member;
@@ -11,6 +10,7 @@ import io.swell.controller.cycle.cluster.ControllerHosts;
 import io.swell.shared.load.ServiceTally;
 import io.swell.shared.load.ServiceTimes;
 import io.swell.shared.protocol.HistoryCommand;
+import io.swell.shared.threads.DefaultThreads;
 import java.time.Duration;
 import java.util.List;
 
@@ -42,7 +42,7 @@ public final class ServiceTimesActor {
                 return Behaviors.same();
             });
         });
-        var _ = system.systemActorOf(behavior, "swell-service-times", Props.empty());
+        var _ = system.systemActorOf(behavior, "swell-service-times", DefaultThreads.props());
     }
 
     private static void schedule(ActorSystem<?> system, TimerScheduler<Due> timers) {

@@ -11,6 +11,7 @@ import akka.actor.AutoReceivedMessage;
 import akka.actor.PoisonPill;
 import akka.actor.Props;
 import akka.actor.SupervisorStrategy;
+import akka.dispatch.Dispatchers;
 import akka.routing.BalancingPool;
 import akka.routing.Broadcast;
 import akka.routing.DefaultResizer;
@@ -35,6 +36,7 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.hocon.Origins;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.threads.DefaultThreads;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -277,6 +279,8 @@ public final class SwellPool extends PoolBase {
 
     @Override
     public String routerDispatcher() {
-        return ofCode.routerDispatcher();
+        // Akka's pool routes on the sender's thread, and so works however full the default dispatcher is.
+        String written = ofCode.routerDispatcher();
+        return written.equals(Dispatchers.DefaultDispatcherId()) ? DefaultThreads.DISPATCHER : written;
     }
 }

@@ -8,6 +8,7 @@ import io.swell.replica.RequestHandler;
 import io.swell.replica.context.RequestGauge;
 import io.swell.replica.serving.Work;
 import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.threads.DefaultThreads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -46,7 +47,7 @@ final class ServerReplica implements RequestHandler<Object, Object>, Work.Source
         if (isConnected.getAsBoolean() && NodeHealth.get(system).whyNotReady().isEmpty()) {
             started.complete(null);
         } else if (!started.isDone()) {
-            system.scheduler().scheduleOnce(POLL, () -> startWhenReady(system), system.executionContext());
+            system.scheduler().scheduleOnce(POLL, () -> startWhenReady(system), DefaultThreads.context(system));
         }
     }
 

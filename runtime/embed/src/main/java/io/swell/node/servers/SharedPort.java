@@ -12,6 +12,7 @@ import akka.cluster.typed.Cluster;
 import io.swell.node.health.NodeHealth;
 import io.swell.node.providers.ProcessPools;
 import io.swell.shared.lasting.LastingNode;
+import io.swell.shared.threads.DefaultThreads;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +49,7 @@ final class SharedPort {
         if (forwarder.isPresent()) {
             system.receptionist()
                     .tell(Receptionist.subscribe(
-                            key, system.systemActorOf(follow(key, forwarder.get()), name, Props.empty())));
+                            key, system.systemActorOf(follow(key, forwarder.get()), name, DefaultThreads.props())));
         }
         if (Cluster.get(system).selfMember().hasRole("replica")) {
             system.systemActorOf(

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
@@ -29,6 +28,7 @@ import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.PusherCommand;
+import io.swell.shared.threads.DefaultThreads;
 import io.swell.worker.running.FormerJobs;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -121,7 +121,7 @@ public final class Leaving {
                 .ifPresent(ref -> transit.reportTo(ref, settings.replicaHost(), jobLimit));
         this.handOver = host == Host.IN_POOL && settings.replicaHost().servesCallers()
                 ? Optional.of(system.systemActorOf(
-                        HandOverActor.create(settings.replicaHost().pool()), "swell-hand-over", Props.empty()))
+                        HandOverActor.create(settings.replicaHost().pool()), "swell-hand-over", DefaultThreads.props()))
                 : Optional.empty();
     }
 

@@ -13,6 +13,7 @@ import io.swell.shared.config.ReplicaHostSettings;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.PusherCommand;
+import io.swell.shared.threads.DefaultThreads;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
@@ -67,7 +68,7 @@ final class TransitCalls {
         };
         system.scheduler()
                 .scheduleWithFixedDelay(
-                        settings.reportInterval(), settings.reportInterval(), report, system.executionContext());
+                        settings.reportInterval(), settings.reportInterval(), report, DefaultThreads.context(system));
     }
 
     /** Completes when those that are open now have ended, or when the limit has passed. */

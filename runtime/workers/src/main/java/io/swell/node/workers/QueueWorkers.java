@@ -8,7 +8,6 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
-import akka.actor.typed.Props;
 import io.swell.handle.reports.MetricsPusherActor;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestHandler;
@@ -20,6 +19,7 @@ import io.swell.shared.protocol.BacklogCommand;
 import io.swell.shared.protocol.ControllerCommand.ListenerState;
 import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
 import io.swell.shared.protocol.PusherCommand;
+import io.swell.shared.threads.DefaultThreads;
 import io.swell.worker.Backlog;
 import io.swell.worker.QueueConsumer;
 import io.swell.worker.QueueConsumer.Fetched;
@@ -171,7 +171,8 @@ public final class QueueWorkers implements Extension {
             }
             BacklogActor.Setup setup =
                     new BacklogActor.Setup(deployment, source, target, meter, () -> health(started), links.pusher());
-            readers.add(system.systemActorOf(BacklogActor.create(setup), "swell-backlog-" + deployment, Props.empty()));
+            readers.add(system.systemActorOf(
+                    BacklogActor.create(setup), "swell-backlog-" + deployment, DefaultThreads.props()));
         });
         return meter;
     }

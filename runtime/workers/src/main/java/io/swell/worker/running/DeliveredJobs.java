@@ -7,6 +7,7 @@ import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.text.Failures;
+import io.swell.shared.threads.DefaultThreads;
 import io.swell.worker.QueueConsumer;
 import java.time.Duration;
 import java.time.Instant;
@@ -184,7 +185,7 @@ public final class DeliveredJobs implements WorkerReplica, QueueConsumer.Deliver
                         .scheduleOnce(
                                 site.gauge().gracefulShutdownTimeout(),
                                 () -> abort("was stopped"),
-                                site.system().executionContext())::cancel);
+                                DefaultThreads.context(site.system()))::cancel);
     }
 
     /** Interrupts nothing: the library's error handler could discard the message. */

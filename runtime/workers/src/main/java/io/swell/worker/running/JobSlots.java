@@ -8,6 +8,7 @@ import io.swell.shared.input.TraceLimit;
 import io.swell.shared.text.Failures;
 import io.swell.shared.text.LogText;
 import io.swell.shared.text.LoggedFailure;
+import io.swell.shared.threads.DefaultThreads;
 import io.swell.shared.trace.CallContext;
 import io.swell.shared.trace.Tracing;
 import io.swell.worker.QueueWorker;
@@ -200,9 +201,9 @@ final class JobSlots<J> {
         timerNanos = atNanos;
         // Never zero: a scheduler may run such a task inside this call.
         Duration delay = Duration.ofNanos(Math.max(1, atNanos - System.nanoTime()));
-        cancelTimer = site.system()
-                .scheduler()
-                .scheduleOnce(delay, this::onTimer, site.system().executionContext())::cancel;
+        cancelTimer =
+                site.system().scheduler().scheduleOnce(delay, this::onTimer, DefaultThreads.context(site.system()))
+                        ::cancel;
     }
 
     private synchronized void onTimer() {

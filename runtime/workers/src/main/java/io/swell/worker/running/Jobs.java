@@ -9,6 +9,7 @@ import io.swell.shared.input.DurationText;
 import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.text.Failures;
+import io.swell.shared.threads.DefaultThreads;
 import io.swell.worker.QueueListener;
 import io.swell.worker.QueueWorker;
 import java.time.Duration;
@@ -307,6 +308,6 @@ public final class Jobs<J> implements WorkerReplica, QueueListener<J> {
 
     /** Returns what cancels the task. */
     private Runnable after(Duration delay, Runnable task) {
-        return site.system().scheduler().scheduleOnce(delay, task, site.system().executionContext())::cancel;
+        return site.system().scheduler().scheduleOnce(delay, task, DefaultThreads.context(site.system()))::cancel;
     }
 }

@@ -300,6 +300,11 @@ public final class PayloadFormat implements Extension {
         }
     }
 
+    /** Whether values are copied even within this process, as in tests. */
+    public boolean copiesLocalValues() {
+        return copiesLocalValues;
+    }
+
     /** The payload for a receiver in this process: the object itself, or in tests a copy. */
     public Payload local(Object value) throws NotSerializableException {
         return copiesLocalValues
