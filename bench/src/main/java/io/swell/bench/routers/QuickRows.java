@@ -23,23 +23,38 @@ public final class QuickRows {
     /** Of one-way messages. The replies pace a closed load, and time an open one. */
     private static final int ASK_EVERY = 100;
 
-    /** @param mostCpu Swell's limit, as a multiple of a group router's */
+    /** What most programs have: the threads sleep between two messages. */
+    private static final int PACED_RATE = 2_500;
+
+    /**
+     * @param underWay 0 for {@link #PACED_RATE}
+     * @param mostCpu Swell's limit, as a multiple of a group router's
+     */
     private record Way(String name, int host, int underWay, int askEvery, double mostCpu) {}
 
     private static final List<Way> WAYS = List.of(
-            new Way("one-way-local", 0, 1_000, ASK_EVERY, 4),
-            new Way("ask-local", 0, 64, 1, 6),
+            new Way("one-way-local", 0, 1_000, ASK_EVERY, 1.5),
+            new Way("ask-local", 0, 64, 1, 2),
+            new Way("single-ask-local", 0, 1, 1, 4),
+            new Way("paced-ask-local", 0, 0, 1, 1.1),
             new Way("one-way-remote", 1, 1_000, ASK_EVERY, 0.7),
             new Way("ask-remote", 1, 64, 1, 1.4));
 
-    private static final List<Way> LOCAL_ASKS =
-            List.of(new Way("ask-64-at-a-time", 0, 64, 1, 4), new Way("ask-one-at-a-time", 0, 1, 1, 5));
+    private static final List<Way> LOCAL_ASKS = List.of(
+            new Way("ask-64-at-a-time", 0, 64, 1, 2),
+            new Way("ask-one-at-a-time", 0, 1, 1, 4),
+            new Way("ask-2500-a-second", 0, 0, 1, 1.1));
 
     private record Saturated(Way way, RouterLane lane, Samples micros, Samples perSecond) {
 
         void run(LaneDriver lanes, double seconds) {
-            lanes.begin(lane, new ClosedLoad(way.underWay(), seconds, 0, way.askEvery()));
-            lanes.requireReplies(List.of(lane), seconds);
+            if (way.underWay() == 0) { // it has few messages, and so needs longer
+                lanes.begin(lane, new OpenLoad(PACED_RATE, 3 * seconds, 0, 0, 1));
+                lanes.requireReplies(List.of(lane), 3 * seconds);
+            } else {
+                lanes.begin(lane, new ClosedLoad(way.underWay(), seconds, 0, way.askEvery()));
+                lanes.requireReplies(List.of(lane), seconds);
+            }
         }
     }
 
@@ -123,13 +138,13 @@ public final class QuickRows {
                         cluster.jvms(),
                         () -> each.run(lanes, isJudged(each.lane().peer()) ? 0.7 : 0.3));
                 each.micros().add(used.microsAbove(idle) / lanes.sent(each.lane()));
-                each.perSecond().add(lanes.perSecond(each.lane()));
+                each.perSecond().add(each.way().underWay() == 0 ? PACED_RATE : lanes.perSecond(each.lane()));
             }
         }
     }
 
     private void reportCpu() {
-        RouterTable table = new RouterTable(report, "Saturated", "CPU µs", "times group's", "messages/s");
+        RouterTable table = new RouterTable(report, "Quick actors", "CPU µs", "times group's", "messages/s");
         for (Way way : ways) {
             List<Saturated> peers =
                     saturated.stream().filter(each -> each.way().equals(way)).toList();

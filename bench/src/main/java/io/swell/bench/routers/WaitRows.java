@@ -161,6 +161,17 @@ final class WaitRows {
             judge(story.name() + ": mean wait", swellFirst, LaneWaits::meanMillis);
             judge(story.name() + ": p99", swellFirst, LaneWaits::p99Millis);
         }
+        if (nodes == 1 && !story.equals(STEP)) {
+            double ofPool = swellFirst
+                    .get(peersOf(story).indexOf(RouterKind.BALANCING_POOL))
+                    .meanMillis();
+            report.must(Must.atMost(
+                            story.name() + ": mean wait, beside a balancing pool's",
+                            "ms",
+                            1.2 * ofPool + 1,
+                            swellFirst.getFirst().meanMillis())
+                    .promised());
+        }
         if (nodes == 1 && story.equals(STEP)) {
             double ofResizer =
                     swellFirst.get(peersOf(story).indexOf(RouterKind.RESIZER)).meanMillis();
