@@ -129,11 +129,11 @@ class SeedNodesTest {
 
     private static ActorTestKit node() {
         return ActorTestKit.create("swell", NodeMain.withDefaults(ConfigFactory.parseString("""
-                                akka.remote.artery.canonical.port = 0
-                                akka.coordinated-shutdown.exit-jvm = off
+                akka.remote.artery.canonical.port = 0
+                akka.coordinated-shutdown.exit-jvm = off
                 swell.cluster.private-network = true
-                                akka.actor.typed.extensions = [] # the tests start the actor
-                                """)));
+                akka.actor.typed.extensions = [] # the tests start the actor
+                """)));
     }
 
     private static void formClusterOfItsOwn(ActorTestKit node) {
