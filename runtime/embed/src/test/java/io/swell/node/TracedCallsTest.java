@@ -136,7 +136,7 @@ class TracedCallsTest {
         callers.close();
         workers.close();
         GlobalOpenTelemetry.resetForTest();
-        SPANS.shutdown(); // Swell keeps its tracer, so the calls of later tests would fill the heap
+        assertThat(Tracing.ofProcess().isOn()).as("whether Swell still traces").isFalse();
     }
 
     @BeforeEach

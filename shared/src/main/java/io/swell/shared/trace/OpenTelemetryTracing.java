@@ -1,6 +1,7 @@
 package io.swell.shared.trace;
 
 import io.opentelemetry.api.GlobalOpenTelemetry;
+import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.SpanKind;
@@ -38,26 +39,28 @@ final class OpenTelemetryTracing implements Tracing {
         return value.isEmpty() ? null : value;
     };
 
-    private volatile @Nullable Tracer tracer;
+    private record Found(OpenTelemetry in, Tracer tracer) {}
+
+    private volatile @Nullable Found found;
 
     /** Fails with a {@link LinkageError} if the API is missing, or too old to be asked without setting it up. */
     OpenTelemetryTracing() {
-        tracer = find();
+        var _ = tracer();
     }
 
-    private static @Nullable Tracer find() {
-        return GlobalOpenTelemetry.isSet() ? GlobalOpenTelemetry.getTracer(SCOPE) : null;
-    }
-
+    /** It follows the global instance, which a program's tests may reset and set again. */
+    @SuppressWarnings("ReferenceEquality") // identity is meant
     private @Nullable Tracer tracer() {
-        @Nullable Tracer known = tracer;
-        if (known == null) {
-            known = find();
-            if (known != null) {
-                tracer = known;
-            }
+        if (!GlobalOpenTelemetry.isSet()) {
+            return null;
         }
-        return known;
+        OpenTelemetry global = GlobalOpenTelemetry.get();
+        Found known = found;
+        if (known == null || known.in() != global) {
+            known = new Found(global, global.getTracer(SCOPE));
+            found = known;
+        }
+        return known.tracer();
     }
 
     @Override
