@@ -5,7 +5,6 @@ import akka.actor.Address;
 import akka.actor.AddressFromURIString;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Member;
@@ -176,7 +175,7 @@ public final class Joining {
                     return Behaviors.stopped();
                 }),
                 "swell-quarantine-watch",
-                Props.empty()));
+                DefaultThreads.props()));
         system.classicSystem().eventStream().subscribe(watch, QuarantinedEvent.class);
         system.classicSystem().eventStream().subscribe(watch, ThisActorSystemQuarantinedEvent.class);
     }

@@ -5,7 +5,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
-import akka.actor.typed.Props;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.Behaviors;
@@ -17,6 +16,7 @@ import io.swell.replica.host.ReplicaHostActor.Sealed;
 import io.swell.shared.config.ServerDeployments;
 import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.text.Failures;
+import io.swell.shared.threads.DefaultThreads;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -103,7 +103,7 @@ public final class NodeHealth implements Extension {
                             .build();
                 }),
                 "swell-health",
-                Props.empty());
+                DefaultThreads.props());
     }
 
     /** Adds a condition of the program, which returns why the node is not ready. */

@@ -1,12 +1,12 @@
 package io.swell.node.providers;
 
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import io.swell.handle.reports.ControllerAbsence;
+import io.swell.shared.threads.DefaultThreads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.time.Duration;
@@ -65,7 +65,7 @@ final class ParentWatch {
                         return Behaviors.same();
                     }),
                     NAME,
-                    Props.empty());
+                    DefaultThreads.props());
             node = system;
         }
     }

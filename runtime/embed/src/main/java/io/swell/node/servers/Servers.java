@@ -3,7 +3,6 @@ package io.swell.node.servers;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.Props;
 import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
@@ -40,6 +39,7 @@ import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.PusherCommand;
+import io.swell.shared.threads.DefaultThreads;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -238,7 +238,7 @@ public final class Servers {
                     return Behaviors.same();
                 }),
                 "swell-server-" + deployment,
-                Props.empty());
+                DefaultThreads.props());
         links.directory().tell(new SubscribeHandle(deployment, follower.narrow()));
         system.eventStream().tell(new EventStream.Subscribe<>(ApplicationCpu.class, follower.narrow()));
     }

@@ -4,7 +4,6 @@ import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
@@ -58,7 +57,7 @@ final class SharedPort {
                         return announce(key, false);
                     }),
                     name + "-" + ownPort,
-                    Props.empty());
+                    DefaultThreads.props());
         }
     }
 
