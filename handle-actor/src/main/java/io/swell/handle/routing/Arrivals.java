@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The messages on their way from routers to the {@link MessageBacklog} of their handle. A router only adds to it, and so never waits for
- * the handle's lock. Whoever has that lock moves them on: the handle's actor, or a local actor that looks for its next message. Thread-safe.
+ * the handle's lock. The handle's actor moves them into the backlog, and so does a local actor that looks for its next message. Thread-safe.
  */
 @SuppressWarnings("ReferenceEquality") // identity is meant
 public final class Arrivals {
