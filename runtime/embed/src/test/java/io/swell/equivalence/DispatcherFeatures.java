@@ -84,7 +84,7 @@ final class DispatcherFeatures {
                 .shows("caller: default-dispatcher")
                 .butInLocalPool(PoolDifference.DISPATCHER, "caller: swell")
                 .butWithSwell(Difference.DISPATCHER, "caller: swell")
-                .butOnceQuick("caller: default-dispatcher");
+                .orOnceQuick("caller: default-dispatcher");
     }
 
     static Feature runsOnTheDispatcherOfATypedPoolsRoutees() {
@@ -93,7 +93,7 @@ final class DispatcherFeatures {
                 .whenSent("a")
                 .shows("caller: files-dispatcher")
                 .butWithSwell(Difference.DISPATCHER, "caller: swell")
-                .butOnceQuick("caller: default-dispatcher");
+                .orOnceQuick("caller: default-dispatcher");
     }
 
     static Feature leavesAClassicChildOnTheDefaultDispatcher() {

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** A small actor that uses one feature of Akka, what its caller does, and the trace that this leaves. */
 final class Feature {
@@ -88,6 +89,7 @@ final class Feature {
 
     private final Subject subject;
     private final Map<Place, List<String>> traces = new EnumMap<>(Place.class);
+    private @Nullable List<String> whenLent;
     private int actors = 1;
     private UnaryOperator<PoolRouter<Object>> typedPool = pool -> pool;
     private UnaryOperator<RoundRobinPool> classicPool = pool -> pool;
@@ -167,9 +169,10 @@ final class Feature {
         return expect(lines, Place.ONE_NODE, Place.WARM, Place.TWO_NODES);
     }
 
-    /** What an actor shows that has been quick for long enough to run on Akka's threads. */
-    Feature butOnceQuick(String... lines) {
-        return expect(lines, Place.WARM);
+    /** What an actor may show instead once it has been quick. It runs on Akka's threads only while one of them is soon free. */
+    Feature orOnceQuick(String... lines) {
+        whenLent = Trace.byWitness(List.of(lines));
+        return this;
     }
 
     Feature butBetweenNodes(Difference row, String... lines) {
@@ -186,6 +189,11 @@ final class Feature {
 
     List<String> expectedTrace(Place place) {
         return Objects.requireNonNull(traces.get(place), "the feature shows nothing");
+    }
+
+    /** The trace that is expected, given the one that was found. */
+    List<String> expectedTrace(Place place, List<String> found) {
+        return place == Place.WARM && found.equals(whenLent) ? found : expectedTrace(place);
     }
 
     Set<Difference> differences() {

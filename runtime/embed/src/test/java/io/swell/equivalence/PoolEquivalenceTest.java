@@ -205,7 +205,7 @@ class PoolEquivalenceTest {
         checks.add(() -> assertThat(inPool).as("%s in a pool", played.name()).isNotEmpty());
         for (Place place : Place.values()) {
             List<String> found = played.trace(place).lines();
-            List<String> expected = feature.expectedTrace(place);
+            List<String> expected = feature.expectedTrace(place, found);
             checks.add(() -> assertEquals(
                     expected,
                     found,
