@@ -15,7 +15,8 @@ import java.util.function.ToIntFunction;
  * Estimates the live heap and each replica's part of it, and decides when a collection is worth its pause. Pure; sizes are bytes.
  *
  * <p>The heap after an ordinary collection includes old garbage, and may show a cache of 30 % as 99 %. So such a reading only lowers the
- * estimate. It is raised by a complete collection, by the growth across a start, and by a heap that stays full through many collections.
+ * estimate. It is raised by a complete collection, by the growth across a start, and, where no complete one is to be had, by a heap that
+ * stays full through many collections.
  */
 public final class HeapBook {
 
@@ -88,6 +89,7 @@ public final class HeapBook {
     private long waitedSeconds;
     private long secondsSinceReading;
     private long risePerSecond;
+    private boolean canBeComplete;
 
     /** @param own what the process uses without replicas */
     public HeapBook(long max, long own) {
@@ -113,11 +115,10 @@ public final class HeapBook {
         if (latest.size() > PERSISTENT) {
             latest.remove();
         }
-        long floor = Collections.min(latest);
         if (heap.isComplete()) {
             live = heap.bytes();
-        } else if (latest.size() == PERSISTENT && floor >= ReplicaHostSettings.FULL_HEAP * max) {
-            live = Math.max(Math.min(live, heap.bytes()), floor);
+        } else if (!canBeComplete) {
+            live = Math.max(Math.min(live, heap.bytes()), lastingFill());
         } else {
             live = Math.min(live, heap.bytes());
         }
@@ -125,6 +126,15 @@ public final class HeapBook {
         if (unmeasured.values().stream().allMatch(bytes -> bytes < NOTABLE * max)) {
             growth.observe((double) live / max);
         }
+    }
+
+    /**
+     * The least of the latest readings if all show a full heap, or else 0. It proves little: a concurrent collector that lacks CPU time ends
+     * each cycle with much new garbage.
+     */
+    private long lastingFill() {
+        long floor = Collections.min(latest);
+        return latest.size() == PERSISTENT && floor >= ReplicaHostSettings.FULL_HEAP * max ? floor : 0;
     }
 
     /**
@@ -184,6 +194,7 @@ public final class HeapBook {
      * @param canBeComplete whether a complete collection is to be had without a long pause
      */
     public boolean isCollectionDue(boolean canBeComplete) {
+        this.canBeComplete = canBeComplete;
         growth.tick();
         if (isNotable(excess)) {
             return true;
@@ -195,7 +206,8 @@ public final class HeapBook {
         boolean isInDoubt = upper - live >= NOTABLE * max
                 || live >= ReplicaHostSettings.FULL_HEAP * max
                 || pauseSeconds == SHORTEST_PAUSE_SECONDS;
-        return ++waitedSeconds >= pauseSeconds && canBeComplete && upper >= WORTH_CONFIRMING * max && isInDoubt;
+        boolean isTime = ++waitedSeconds >= pauseSeconds || lastingFill() - live >= NOTABLE * max;
+        return isTime && canBeComplete && upper >= WORTH_CONFIRMING * max && isInDoubt;
     }
 
     /** Takes in a collection that was asked for. Starts share the growth by what they have allocated. */

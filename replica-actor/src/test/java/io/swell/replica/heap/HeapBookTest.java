@@ -192,6 +192,21 @@ class HeapBookTest {
         });
     }
 
+    @Test
+    void aCollectorThatFallsBehindIsNoLeak() {
+        int collections = 0;
+        for (int second = 0; second < 600; second++) {
+            book.observe(new Collected((810 + second / 4) * MIB, false));
+            if (book.isCollectionDue(true)) {
+                book.measured(new Collected(600 * MIB, true));
+                collections++;
+            }
+            assertThat(report(1).leak()).isEmpty();
+            assertThat(report(1).liveMib()).isLessThanOrEqualTo(600);
+        }
+        assertThat(collections).isLessThan(60);
+    }
+
     private void startSmall(int tenants) {
         for (int each = 0; each < tenants; each++) {
             DeploymentId tenant = new DeploymentId("tenant-" + each);
