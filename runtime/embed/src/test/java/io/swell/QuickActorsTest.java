@@ -16,6 +16,10 @@ import akka.routing.Broadcast;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.swell.handle.RouterOptions;
 import io.swell.shared.protocol.ClusterStatus;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -73,6 +77,7 @@ class QuickActorsTest {
             swell.replica-host.user-code-dispatcher.thread-pool-executor.fixed-pool-size = 32
             swell.deployments { counted {}, blocking.replicas = 16, hanging.replicas = 2, throwing {}, later {}, spread.replicas = 3 }
             swell.deployments { shrinking.replicas = 3, told.replicas = 2, shared {}, own {}, starved {} }
+            swell.management { enabled = true, port = 0 }
             own { type = PinnedDispatcher, executor = thread-pool-executor }
             """);
 
@@ -360,7 +365,8 @@ class QuickActorsTest {
     }
 
     @Test
-    void aPoolAndTheStatusAnswerWhileOtherActorsFillTheDefaultDispatcher() {
+    void aPoolAndTheStatusAnswerWhileOtherActorsFillTheDefaultDispatcher() throws Exception {
+        URI management = swell.management().orElseThrow().toCompletableFuture().join();
         akka.actor.ActorRef pool = ((ExtendedActorSystem) system.classicSystem())
                 .systemActorOf(
                         Swell.pool(
@@ -382,5 +388,12 @@ class QuickActorsTest {
 
         assertThat(Patterns.ask(pool, 200, PATIENCE)).succeedsWithin(PATIENCE).isEqualTo(3);
         await().atMost(PATIENCE).until(() -> status("starved").running() > 0);
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            HttpRequest request = HttpRequest.newBuilder(management.resolve("/deployments/starved"))
+                    .timeout(PATIENCE)
+                    .build();
+            assertThat(client.send(request, BodyHandlers.ofString()).statusCode())
+                    .isEqualTo(200);
+        }
     }
 }

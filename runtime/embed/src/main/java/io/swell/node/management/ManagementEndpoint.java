@@ -104,6 +104,7 @@ public final class ManagementEndpoint {
         CompletionStage<URI> url = Http.get(system)
                 .newServerAt(host, settings.port())
                 .withSettings(serverSettings(system, settings))
+                .withMaterializer(ManagementStreams.of(system))
                 .bindFlow(Flow.fromMaterializer(
                         (materializer, attributes) -> connections.open(IdleConnections.FIRST_REQUEST_TIMEOUT)))
                 .thenApplyAsync(

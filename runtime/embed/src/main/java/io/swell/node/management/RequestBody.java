@@ -58,7 +58,7 @@ public final class RequestBody {
         }
         return request.entity()
                 .withSizeLimit(mostBytes)
-                .toStrict(timeout.toMillis(), system)
+                .toStrict(timeout.toMillis(), ManagementStreams.of(system))
                 .thenApply(entity -> entity.getData())
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(inWords(failure, mostBytes, timeout)));
     }
