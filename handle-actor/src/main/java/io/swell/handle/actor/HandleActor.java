@@ -266,6 +266,12 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         if (command instanceof PackedCalls.Arrived frame) {
             return onFrame(frame);
         }
+        Behavior<HandleCommand> next = onEvent(command);
+        replicaMessages.admitLocally();
+        return next;
+    }
+
+    private Behavior<HandleCommand> onEvent(HandleCommand command) {
         synchronized (ongoing) {
             long now = nanoTime.getAsLong();
             if (router != null) {
@@ -552,6 +558,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         synchronized (ongoing) {
             stop();
         }
+        replicaMessages.admitLocally();
         return this;
     }
 

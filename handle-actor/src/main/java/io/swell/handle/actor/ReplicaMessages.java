@@ -38,6 +38,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -59,6 +61,9 @@ final class ReplicaMessages implements ReplicaSender {
     private final LocalActors localActors;
     private Routes routes = Routes.NOT_KNOWN_YET;
     private Map<ReplicaId, Taker> takers = Map.of();
+
+    /** Those that have yet to admit a request; null until there is a taker. */
+    private volatile @Nullable Queue<Taker> withOffers;
 
     /** What {@link #pack} has made for the next request. */
     private @Nullable Payload packed;
@@ -134,7 +139,9 @@ final class ReplicaMessages implements ReplicaSender {
             Taker taker = takers.isEmpty() || !call.isMessage()
                     ? null
                     : takers.get(attempt.replica().replica());
-            if (taker != null && taker.take(request.get())) {
+            if (taker != null) {
+                taker.offer(request.get());
+                Objects.requireNonNull(withOffers).add(taker);
                 return Optional.empty();
             }
             Passage passage = channel.send(bytes, request, replica);
@@ -173,8 +180,21 @@ final class ReplicaMessages implements ReplicaSender {
         if (actor == null) {
             return null;
         }
-        takers = takers.isEmpty() ? new HashMap<>() : takers;
+        if (withOffers == null) {
+            takers = new HashMap<>();
+            withOffers = new ConcurrentLinkedQueue<>();
+        }
         return takers.computeIfAbsent(replica, _ -> actor.join(self, seat));
+    }
+
+    @Override
+    public void admitLocally() {
+        Queue<Taker> waiting = withOffers;
+        if (waiting != null) {
+            for (Taker taker = waiting.poll(); taker != null; taker = waiting.poll()) {
+                taker.admit();
+            }
+        }
     }
 
     @Override

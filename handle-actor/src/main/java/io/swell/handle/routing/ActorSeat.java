@@ -100,6 +100,12 @@ final class ActorSeat implements LocalActor.Seat {
 
     @Override
     public boolean next(Wish wish, long now) {
+        boolean hasTaken = take(wish, now);
+        dispatcher.sender.admitLocally();
+        return hasTaken;
+    }
+
+    private boolean take(Wish wish, long now) {
         synchronized (ongoing) {
             Taker its = taker;
             if (its == null) {

@@ -63,6 +63,12 @@ public interface ReplicaSender {
 
     default void leave(ReplicaId replica) {}
 
+    /**
+     * Has those actors admit the requests that were sent to them. To be called after the handle's lock is released: an admission wakes a
+     * thread, which may take this one's CPU while all other actors wait for the lock.
+     */
+    default void admitLocally() {}
+
     /** Has a local actor go on with its quick message as this attempt. Returns the answer in its place if its replica has ended. */
     default Optional<HandleCommand> adopt(Attempt attempt) {
         return Optional.empty();

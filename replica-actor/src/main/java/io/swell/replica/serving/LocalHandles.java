@@ -9,7 +9,9 @@ import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.runs.LocalActor;
 import io.swell.shared.protocol.runs.LocalActor.Taker;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /** Connects an actor's {@link Puller} and its {@link ServedCalls} with the handles of this JVM's routers. Thread-safe. */
@@ -48,10 +50,16 @@ final class LocalHandles implements LocalActor {
     public Taker join(ActorRef<HandleCommand> handle, Seat seat) {
         Puller.Place place = puller.sitAt(seat);
         places.put(handle, place);
+        Queue<Execute> offered = new ConcurrentLinkedQueue<>();
         return new Taker() {
             @Override
-            public boolean take(Execute request) {
-                return calls.take(request);
+            public void offer(Execute request) {
+                offered.add(request);
+            }
+
+            @Override
+            public void admit() {
+                calls.take(offered);
             }
 
             @Override

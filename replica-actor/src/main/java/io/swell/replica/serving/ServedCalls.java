@@ -39,6 +39,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -204,15 +205,17 @@ public final class ServedCalls implements Work {
         }
     }
 
-    /** See {@link LocalActor.Taker#take}. */
-    synchronized boolean take(Execute execute) {
-        if (isDraining || isOver) {
-            return false;
+    /** See {@link LocalActor.Taker#admit}. A replica that ends gets them through its mailbox, since its actor must notice them. */
+    synchronized void take(Queue<Execute> offered) {
+        for (Execute execute = offered.poll(); execute != null; execute = offered.poll()) {
+            if (isDraining || isOver) {
+                context.getSelf().tell(execute);
+            } else {
+                admit(execute, System.nanoTime());
+                admitEarly(execute.replyTo());
+                afterEvent();
+            }
         }
-        admit(execute, System.nanoTime());
-        admitEarly(execute.replyTo());
-        afterEvent();
-        return true;
     }
 
     /** See {@link LocalActor.Taker#adopt}. */

@@ -45,11 +45,14 @@ public interface LocalActor {
         void answer(HandleCommand answer, boolean wakesHandle);
     }
 
-    /** The actor's side of a seat. The handle calls it under its own lock. */
+    /** The actor's side of a seat. The handle calls it under its own lock, apart from {@link #admit}. */
     interface Taker {
 
-        /** Admits or refuses the request on this thread. False if the replica is ending, and must get it through its mailbox. */
-        boolean take(Execute request);
+        /** The request waits for {@link #admit}. */
+        void offer(Execute request);
+
+        /** Admits or refuses the offered requests on this thread, in their order. */
+        void admit();
 
         /** Within {@link Seat#next}. False if messages of this class are not quick. */
         boolean takeQuickly(Object message, @Nullable Object sender, long nowNanos);
