@@ -6,7 +6,7 @@ import io.swell.replica.RequestContext;
 import io.swell.replica.context.ActiveRequest;
 import io.swell.replica.context.CurrentReplica;
 import io.swell.replica.context.Delivery;
-import io.swell.replica.context.InterceptedRequest;
+import io.swell.replica.context.ReplicaOrigin;
 import io.swell.replica.context.RequestGauge;
 import io.swell.replica.context.SpawningContext;
 import io.swell.replica.context.TurnOrigin;
@@ -14,23 +14,18 @@ import io.swell.replica.inspection.ChildMarkers;
 import io.swell.replica.pace.ActorPace;
 import io.swell.replica.pace.ReplicaState;
 import io.swell.replica.pace.Visit;
-import io.swell.replica.processors.CallWaits;
 import io.swell.replica.processors.ChildActors;
-import io.swell.shared.text.Failures;
 import io.swell.shared.trace.NestedCalls;
 import io.swell.shared.trace.ThreadContext;
 import io.swell.shared.transport.ReplyOutbox;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -44,9 +39,10 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ReferenceEquality") // identity is meant
 public final class ActorInbox implements RequestGauge.Actor {
 
+    final ActorPace pace;
+    final ReplicaState state;
+
     private final ActorLife<?> life;
-    private final ActorPace pace;
-    private final ReplicaState state;
     private final boolean isCapped;
     private final Deque<Delivery> waiting = new ArrayDeque<>(2);
     private final Queue<ActiveRequest> setAside = new ConcurrentLinkedQueue<>();
@@ -257,10 +253,10 @@ public final class ActorInbox implements RequestGauge.Actor {
 
     /** Returns the time afterwards. If the message has not simply ended, the actor {@link #isServing} it still. */
     long giveQuickTurn(TurnTaker actor, Delivery delivery, long nowNanos) {
-        return new Turn(actor, delivery, delivery.beginNext(), true).run(nowNanos);
+        return new Turn(this, actor, delivery, delivery.beginNext(), true).run(nowNanos);
     }
 
-    /** On the actor's thread. */
+    /** On the actor's thread, or with the lock. */
     boolean isServing(Delivery delivery) {
         return served == delivery;
     }
@@ -326,12 +322,58 @@ public final class ActorInbox implements RequestGauge.Actor {
             if (delivery.waiting() == 0 || waiting.peek() != delivery || isPaused()) {
                 return null;
             }
-            Turn turn = new Turn(actor, delivery, delivery.beginNext(), false);
+            Turn turn = new Turn(this, actor, delivery, delivery.beginNext(), false);
             if (delivery.waiting() == 0) {
                 waiting.remove();
             }
             return turn;
         }
+    }
+
+    /** Null outside of a replica, as is the next. */
+    @Nullable
+    ChildMarkers markers() {
+        return markers;
+    }
+
+    @Nullable
+    ReplicaOrigin origin() {
+        return replica == null ? null : replica.origin();
+    }
+
+    void turnBegins() {
+        if (markers != null) {
+            markers.turnBegins();
+            life.routine();
+        }
+    }
+
+    /** Needs the lock. */
+    void serves(Delivery delivery) {
+        served = delivery;
+    }
+
+    void leaveOpen(Turn turn) {
+        open = turn;
+    }
+
+    /** Needs the lock, and follows the state's {@code turnEnds}. */
+    void turnHasEnded(boolean isOfRouter, long nowNanos) {
+        awaitsOwnMessage = state.awaitsOwnMessage();
+        hasSurplus = !waiting.isEmpty()
+                && state.hasTakenTooMany(nowNanos)
+                && waiting.getLast().mayBeGivenBack();
+        if (isOfRouter && isClear != (state.endsInTurn() && state.isSound(nowNanos))) {
+            isClear = !isClear;
+        }
+    }
+
+    /** Needs the lock. For a quick message that has ended with its turn. Returns whether the replica must be woken. */
+    boolean endServing() {
+        boolean hasNews = wasFull || hasSurplus;
+        served = null;
+        wasFull = false;
+        return hasNews;
     }
 
     /** On the actor's thread, also if the actor has ended in that turn. */
@@ -394,7 +436,7 @@ public final class ActorInbox implements RequestGauge.Actor {
         }
     }
 
-    private void settle(Delivery delivery, boolean mayEndInTurn) {
+    void settle(Delivery delivery, boolean mayEndInTurn) {
         boolean isFinished;
         boolean isSetAside;
         synchronized (pace) {
@@ -408,7 +450,7 @@ public final class ActorInbox implements RequestGauge.Actor {
         }
     }
 
-    private void wakeReplica() {
+    void wakeReplica() {
         if (replica != null) {
             replica.gauge().wakeReplica();
         }
@@ -438,13 +480,10 @@ public final class ActorInbox implements RequestGauge.Actor {
         List<Visit> left;
         synchronized (pace) {
             left = state.leaveStash(messages, thrown != null, System.nanoTime());
-            for (Visit visit : left) {
-                Turn turn = (Turn) visit;
-                turn.failure = turn.failure == null && turn.hasFailed() ? thrown : turn.failure;
-            }
+            left.forEach(visit -> ((Turn) visit).leftStash(thrown));
             awaitsOwnMessage = state.awaitsOwnMessage();
         }
-        carryOutAll(left);
+        Turn.carryOutAll(left);
         wakeReplica();
     }
 
@@ -452,14 +491,8 @@ public final class ActorInbox implements RequestGauge.Actor {
     void hadOwnMessage() {
         if (awaitsOwnMessage) {
             awaitsOwnMessage = false;
-            carryOutAll(read(it -> it.hadOwnMessage(System.nanoTime())));
+            Turn.carryOutAll(read(it -> it.hadOwnMessage(System.nanoTime())));
             wakeReplica();
-        }
-    }
-
-    private static void carryOutAll(List<Visit> judged) {
-        for (int i = 0; i < judged.size(); i++) {
-            ((Turn) judged.get(i)).carryOut();
         }
     }
 
@@ -478,7 +511,7 @@ public final class ActorInbox implements RequestGauge.Actor {
                 state.childHoldsUpFor(nanos);
             }
         }
-        carryOutAll(read(it -> it.review(nowNanos)));
+        Turn.carryOutAll(read(it -> it.review(nowNanos)));
     }
 
     /** The requests that have given up their slots since the last call, and the one in its turn if the actor {@code isStuck}. */
@@ -522,280 +555,6 @@ public final class ActorInbox implements RequestGauge.Actor {
                 noteIfCaughtUp();
             }
             delivery.failRest(delivery == served, Delivery.noReply(), why);
-        }
-    }
-
-    /** One message, from its turn to its end. It accepts the first reply. */
-    private final class Turn extends Visit implements Consumer<@Nullable Throwable>, ChildMarkers.Task {
-        private final TurnTaker actor;
-        private final int index;
-
-        /** Null once it has finished: an actor may keep a {@code replyTo} for ever, which must not keep the whole run. */
-        private volatile @Nullable Delivery delivery;
-
-        private @Nullable InterceptedRequest intercepted;
-        private @Nullable Throwable failure;
-        private boolean isAsk;
-        private boolean isCall;
-        private long waitedNanos;
-        private Class<?> type = Void.class;
-        private long beganNanos;
-
-        /** Whether it has begun without a request. */
-        private final boolean isQuick;
-
-        /** The thread of a quick message, during its {@code receive}. Others only compare it with themselves. */
-        private @Nullable Thread receiving;
-
-        /** Such a reply is noted with the turn's end, which saves two locks and a clock read. */
-        private boolean hasRepliedInTurn;
-
-        Turn(TurnTaker actor, Delivery delivery, int index, boolean isQuick) {
-            this.isQuick = isQuick;
-            this.actor = actor;
-            this.delivery = delivery;
-            this.index = index;
-        }
-
-        /** Returns the time afterwards. Only a quick message needs the present one. */
-        long run(long nowNanos) {
-            Delivery own = Objects.requireNonNull(delivery);
-            Delivery.Letter letter;
-            try {
-                letter = own.letters.open(index, this);
-                isCall = letter.until() == Until.RESPONSE;
-                ActiveRequest request = own.request;
-                intercepted = request != null && !isCall ? request.interceptMessage() : null;
-                if (intercepted != null) {
-                    intercepted.run("", new Object[] {letter.original()}, () -> this);
-                }
-            } catch (Throwable refused) {
-                synchronized (pace) {
-                    failure = refused;
-                    served = own;
-                    state.withdrawn(isQuick ? 0 : 1);
-                    state.forget(this);
-                }
-                carryOut();
-                return nowNanos;
-            }
-            if (markers != null) {
-                markers.turnBegins();
-                life.routine();
-            }
-            begin(own, letter, isQuick ? nowNanos : System.nanoTime());
-            receiving = isQuick ? Thread.currentThread() : null;
-            Throwable ofScope = receive(letter.message());
-            receiving = null;
-            if (ofScope == null && actor.isInTurn()) {
-                open = this;
-                if (hasRepliedInTurn) {
-                    hasRepliedInTurn = false;
-                    accept(null);
-                }
-                return System.nanoTime();
-            }
-            return end(own, ofScope, isQuick);
-        }
-
-        /** Returns what an interceptor's scope has thrown. */
-        private @Nullable Throwable receive(Object message) {
-            if (intercepted == null) {
-                actor.receive(message);
-                return null;
-            }
-            try {
-                intercepted.inScopes(() -> {
-                    actor.receive(message);
-                    return this;
-                });
-                return null;
-            } catch (Throwable ofScope) {
-                return ofScope;
-            }
-        }
-
-        /** Returns the time. A turn that {@code mayBeAll} leaves nothing to do if it has ended its message without a failure. */
-        long end(Delivery own, @Nullable Throwable ofScope, boolean mayBeAll) {
-            Throwable thrown = ofScope == null ? actor.endTurn() : ofScope;
-            boolean isStashed = thrown == null && actor.hasStashed();
-            if (thrown == null && markers != null && !hasRepliedInTurn && !hasEnded() && !isStashed) {
-                followChild(markers);
-            }
-            long nowNanos = System.nanoTime();
-            long nestedNanos = own.nestedWaitNanos();
-            List<Visit> overtaken;
-            Puller its = isCall ? null : puller;
-            boolean hasEndedInTurn;
-            boolean isAll;
-            boolean hasNews = false;
-            synchronized (pace) {
-                if (hasRepliedInTurn) {
-                    var _ = state.ends(this, false, nestedNanos, nowNanos);
-                }
-                if (isStashed) {
-                    state.passedToStash(this);
-                } else if (thrown != null) {
-                    life.requestHasFailed(delivery != null);
-                    failure = thrown;
-                    state.throwsAt(this, nestedNanos, nowNanos);
-                }
-                overtaken = state.turnEnds(this, nestedNanos, nowNanos);
-                awaitsOwnMessage = state.awaitsOwnMessage();
-
-                hasSurplus = !waiting.isEmpty()
-                        && state.hasTakenTooMany(nowNanos)
-                        && waiting.getLast().mayBeGivenBack();
-                hasEndedInTurn = verdict() == Verdict.DONE;
-                if (its != null && isClear != (state.endsInTurn() && state.isSound(nowNanos))) {
-                    isClear = !isClear;
-                }
-                isAll = mayBeAll && hasEndedInTurn && failure == null && delivery != null;
-                if (isAll) {
-                    delivery = null;
-                    served = null;
-                    hasNews = wasFull || hasSurplus;
-                    wasFull = false;
-                }
-            }
-            if (its != null) {
-                its.turnTook(type, nowNanos - beganNanos, hasEndedInTurn);
-            }
-            if (isAll) {
-                ended();
-            } else {
-                carryOut();
-            }
-            carryOutAll(overtaken);
-            if (hasNews) {
-                wakeReplica();
-            }
-            return nowNanos;
-        }
-
-        private void followChild(ChildMarkers below) {
-            akka.actor.ActorRef worker = below.findWorker();
-            if (worker != null) {
-                synchronized (pace) {
-                    state.passedToChild(this, isAsk, System.nanoTime());
-                }
-                below.follow(worker, this);
-                int lanes = below.lanesWith(worker);
-                synchronized (pace) {
-                    state.setChildren(lanes);
-                }
-            }
-        }
-
-        @Override
-        public void begins(long nowNanos) {
-            synchronized (pace) {
-                state.childBegins(this, nowNanos);
-            }
-        }
-
-        @Override
-        public void isDone(long tookNanos) {
-            if (read(it -> it.childIsDone(this, tookNanos, System.nanoTime()))) {
-                accept(null);
-            } else if (delivery != null) {
-                wakeReplica(); // its lane is free
-            }
-        }
-
-        private void begin(Delivery own, Delivery.Letter letter, long nowNanos) {
-            type = letter.original().getClass();
-            beganNanos = nowNanos;
-            synchronized (pace) {
-                if (isQuick) {
-                    served = own;
-                    state.delivered(1, nowNanos);
-                }
-                waitedNanos = nowNanos - own.deliveredNanos;
-                isAsk = state.turnBegins(this, type, letter.until(), nowNanos) && delivery != null;
-            }
-            if (isAsk && replica != null) {
-                replica.origin().askBegins(own.chain());
-            }
-        }
-
-        @Override
-        public void accept(@Nullable Throwable error) {
-            if (error == null && receiving == Thread.currentThread()) {
-                hasRepliedInTurn = true;
-                return;
-            }
-            Delivery own = delivery;
-            long nestedNanos = own == null ? 0 : own.nestedWaitNanos();
-            long nowNanos = System.nanoTime();
-            if (own != null && own.request != null && hasHadTurn() && replica != null) {
-                CallWaits waits = own.request.waits();
-                long nanos = Math.min(replica.origin().waitSince(turnEndedNanos()), nowNanos - turnEndedNanos());
-                waits.waitedForCall(nowNanos - nanos, nanos);
-                nestedNanos = waits.nestedNanos();
-            }
-            synchronized (pace) {
-                failure = failure == null ? error : failure;
-                if (isCall && (own == null || error instanceof TimeoutException)) {
-                    state.forget(this);
-                } else {
-                    waitedNanos += state.ends(this, error != null, nestedNanos, nowNanos);
-                }
-            }
-            carryOut();
-        }
-
-        /** Applies the state's verdict to the request. */
-        void carryOut() {
-            if (delivery == null) {
-                return;
-            }
-            Delivery own;
-            boolean isOver;
-            boolean isInTurn;
-            synchronized (pace) {
-                own = delivery;
-                if (own == null || verdict() == Verdict.HOLDS_ITS_SLOT) {
-                    return;
-                }
-                isOver = verdict() != Verdict.SET_ASIDE;
-                isInTurn = own == served;
-                own.releaseSlot(index);
-                if (isOver) {
-                    delivery = null;
-                    failure = failure == null && verdict() == Verdict.LOST ? whyLost() : failure;
-                    own.finish(index, failure);
-                    if (index == 0 && own.request != null && waitedNanos > 0) {
-                        own.request.waitedInActor(waitedNanos + inStashNanos());
-                    }
-                }
-            }
-            if (isOver) {
-                ended();
-            }
-            if (isCall || !isInTurn) {
-                settle(own, isCall);
-            }
-        }
-
-        private Throwable whyLost() {
-            Throwable cause = endangeredBy();
-            return cause == null
-                    ? Delivery.noReply()
-                    : new IllegalStateException(
-                            "the actor failed while it had the request: " + Failures.rootCause(cause));
-        }
-
-        private void ended() {
-            if (isAsk && replica != null) {
-                replica.origin().askEnds();
-            }
-            if (failure == null) {
-                life.hasAnswered();
-            }
-            if (intercepted != null) {
-                intercepted.end(failure);
-            }
         }
     }
 }

@@ -1,0 +1,300 @@
+package io.swell.replica.turns;
+
+import io.swell.replica.context.ActiveRequest;
+import io.swell.replica.context.Delivery;
+import io.swell.replica.context.InterceptedRequest;
+import io.swell.replica.context.ReplicaOrigin;
+import io.swell.replica.inspection.ChildMarkers;
+import io.swell.replica.pace.ActorPace;
+import io.swell.replica.pace.ReplicaState;
+import io.swell.replica.pace.Visit;
+import io.swell.replica.processors.CallWaits;
+import io.swell.shared.text.Failures;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One message, from its turn to its end. It accepts the first reply. The lock of the pace guards it. */
+@SuppressWarnings("ReferenceEquality") // identity is meant
+final class Turn extends Visit implements Consumer<@Nullable Throwable>, ChildMarkers.Task {
+    private final ActorInbox inbox;
+    private final ActorPace pace;
+    private final ReplicaState state;
+    private final TurnTaker actor;
+    private final int index;
+
+    /** Null once it has finished: an actor may keep a {@code replyTo} for ever, which must not keep the whole run. */
+    private volatile @Nullable Delivery delivery;
+
+    private @Nullable InterceptedRequest intercepted;
+    private @Nullable Throwable failure;
+    private boolean isAsk;
+    private boolean isCall;
+    private long waitedNanos;
+    private Class<?> type = Void.class;
+    private long beganNanos;
+
+    /** Whether it has begun without a request. */
+    final boolean isQuick;
+
+    /** The thread of a quick message, during its {@code receive}. Others only compare it with themselves. */
+    private @Nullable Thread receiving;
+
+    /** Such a reply is noted with the turn's end, which saves two locks and a clock read. */
+    private boolean hasRepliedInTurn;
+
+    Turn(ActorInbox inbox, TurnTaker actor, Delivery delivery, int index, boolean isQuick) {
+        this.inbox = inbox;
+        this.pace = inbox.pace;
+        this.state = inbox.state;
+        this.isQuick = isQuick;
+        this.actor = actor;
+        this.delivery = delivery;
+        this.index = index;
+    }
+
+    /** Returns the time afterwards. Only a quick message needs the present one. */
+    long run(long nowNanos) {
+        Delivery own = Objects.requireNonNull(delivery);
+        Delivery.Letter letter;
+        try {
+            letter = own.letters.open(index, this);
+            isCall = letter.until() == Until.RESPONSE;
+            ActiveRequest request = own.request;
+            intercepted = request != null && !isCall ? request.interceptMessage() : null;
+            if (intercepted != null) {
+                intercepted.run("", new Object[] {letter.original()}, () -> this);
+            }
+        } catch (Throwable refused) {
+            synchronized (pace) {
+                failure = refused;
+                inbox.serves(own);
+                state.withdrawn(isQuick ? 0 : 1);
+                state.forget(this);
+            }
+            carryOut();
+            return nowNanos;
+        }
+        inbox.turnBegins();
+        begin(own, letter, isQuick ? nowNanos : System.nanoTime());
+        receiving = isQuick ? Thread.currentThread() : null;
+        Throwable ofScope = receive(letter.message());
+        receiving = null;
+        if (ofScope == null && actor.isInTurn()) {
+            inbox.leaveOpen(this);
+            if (hasRepliedInTurn) {
+                hasRepliedInTurn = false;
+                accept(null);
+            }
+            return System.nanoTime();
+        }
+        return end(own, ofScope, isQuick);
+    }
+
+    /** Returns what an interceptor's scope has thrown. */
+    private @Nullable Throwable receive(Object message) {
+        if (intercepted == null) {
+            actor.receive(message);
+            return null;
+        }
+        try {
+            intercepted.inScopes(() -> {
+                actor.receive(message);
+                return this;
+            });
+            return null;
+        } catch (Throwable ofScope) {
+            return ofScope;
+        }
+    }
+
+    /** Returns the time. A turn that {@code mayBeAll} leaves nothing to do if it has ended its message without a failure. */
+    long end(Delivery own, @Nullable Throwable ofScope, boolean mayBeAll) {
+        Throwable thrown = ofScope == null ? actor.endTurn() : ofScope;
+        boolean isStashed = thrown == null && actor.hasStashed();
+        ChildMarkers markers = inbox.markers();
+        if (thrown == null && markers != null && !hasRepliedInTurn && !hasEnded() && !isStashed) {
+            followChild(markers);
+        }
+        long nowNanos = System.nanoTime();
+        long nestedNanos = own.nestedWaitNanos();
+        List<Visit> overtaken;
+        Puller its = isCall ? null : inbox.puller();
+        boolean hasEndedInTurn;
+        boolean isAll;
+        boolean hasNews = false;
+        synchronized (pace) {
+            if (hasRepliedInTurn) {
+                var _ = state.ends(this, false, nestedNanos, nowNanos);
+            }
+            if (isStashed) {
+                state.passedToStash(this);
+            } else if (thrown != null) {
+                inbox.life().requestHasFailed(delivery != null);
+                failure = thrown;
+                state.throwsAt(this, nestedNanos, nowNanos);
+            }
+            overtaken = state.turnEnds(this, nestedNanos, nowNanos);
+            inbox.turnHasEnded(its != null, nowNanos);
+            hasEndedInTurn = verdict() == Verdict.DONE;
+            isAll = mayBeAll && hasEndedInTurn && failure == null && delivery != null;
+            if (isAll) {
+                delivery = null;
+                hasNews = inbox.endServing();
+            }
+        }
+        if (its != null) {
+            its.turnTook(type, nowNanos - beganNanos, hasEndedInTurn);
+        }
+        if (isAll) {
+            ended();
+        } else {
+            carryOut();
+        }
+        carryOutAll(overtaken);
+        if (hasNews) {
+            inbox.wakeReplica();
+        }
+        return nowNanos;
+    }
+
+    private void followChild(ChildMarkers below) {
+        akka.actor.ActorRef worker = below.findWorker();
+        if (worker != null) {
+            synchronized (pace) {
+                state.passedToChild(this, isAsk, System.nanoTime());
+            }
+            below.follow(worker, this);
+            int lanes = below.lanesWith(worker);
+            synchronized (pace) {
+                state.setChildren(lanes);
+            }
+        }
+    }
+
+    @Override
+    public void begins(long nowNanos) {
+        synchronized (pace) {
+            state.childBegins(this, nowNanos);
+        }
+    }
+
+    @Override
+    public void isDone(long tookNanos) {
+        if (inbox.read(it -> it.childIsDone(this, tookNanos, System.nanoTime()))) {
+            accept(null);
+        } else if (delivery != null) {
+            inbox.wakeReplica(); // its lane is free
+        }
+    }
+
+    private void begin(Delivery own, Delivery.Letter letter, long nowNanos) {
+        type = letter.original().getClass();
+        beganNanos = nowNanos;
+        synchronized (pace) {
+            if (isQuick) {
+                inbox.serves(own);
+                state.delivered(1, nowNanos);
+            }
+            waitedNanos = nowNanos - own.deliveredNanos;
+            isAsk = state.turnBegins(this, type, letter.until(), nowNanos) && delivery != null;
+        }
+        ReplicaOrigin origin = inbox.origin();
+        if (isAsk && origin != null) {
+            origin.askBegins(own.chain());
+        }
+    }
+
+    @Override
+    public void accept(@Nullable Throwable error) {
+        if (error == null && receiving == Thread.currentThread()) {
+            hasRepliedInTurn = true;
+            return;
+        }
+        Delivery own = delivery;
+        long nestedNanos = own == null ? 0 : own.nestedWaitNanos();
+        long nowNanos = System.nanoTime();
+        ReplicaOrigin origin = inbox.origin();
+        if (own != null && own.request != null && hasHadTurn() && origin != null) {
+            CallWaits waits = own.request.waits();
+            long nanos = Math.min(origin.waitSince(turnEndedNanos()), nowNanos - turnEndedNanos());
+            waits.waitedForCall(nowNanos - nanos, nanos);
+            nestedNanos = waits.nestedNanos();
+        }
+        synchronized (pace) {
+            failure = failure == null ? error : failure;
+            if (isCall && (own == null || error instanceof TimeoutException)) {
+                state.forget(this);
+            } else {
+                waitedNanos += state.ends(this, error != null, nestedNanos, nowNanos);
+            }
+        }
+        carryOut();
+    }
+
+    /** Needs the lock. It has left the stash in a turn that has ended with {@code thrown}. */
+    void leftStash(@Nullable Throwable thrown) {
+        failure = failure == null && hasFailed() ? thrown : failure;
+    }
+
+    static void carryOutAll(List<Visit> judged) {
+        for (int i = 0; i < judged.size(); i++) {
+            ((Turn) judged.get(i)).carryOut();
+        }
+    }
+
+    /** Applies the state's verdict to the request. */
+    void carryOut() {
+        if (delivery == null) {
+            return;
+        }
+        Delivery own;
+        boolean isOver;
+        boolean isInTurn;
+        synchronized (pace) {
+            own = delivery;
+            if (own == null || verdict() == Verdict.HOLDS_ITS_SLOT) {
+                return;
+            }
+            isOver = verdict() != Verdict.SET_ASIDE;
+            isInTurn = inbox.isServing(own);
+            own.releaseSlot(index);
+            if (isOver) {
+                delivery = null;
+                failure = failure == null && verdict() == Verdict.LOST ? whyLost() : failure;
+                own.finish(index, failure);
+                if (index == 0 && own.request != null && waitedNanos > 0) {
+                    own.request.waitedInActor(waitedNanos + inStashNanos());
+                }
+            }
+        }
+        if (isOver) {
+            ended();
+        }
+        if (isCall || !isInTurn) {
+            inbox.settle(own, isCall);
+        }
+    }
+
+    private Throwable whyLost() {
+        Throwable cause = endangeredBy();
+        return cause == null
+                ? Delivery.noReply()
+                : new IllegalStateException("the actor failed while it had the request: " + Failures.rootCause(cause));
+    }
+
+    private void ended() {
+        ReplicaOrigin origin = inbox.origin();
+        if (isAsk && origin != null) {
+            origin.askEnds();
+        }
+        if (failure == null) {
+            inbox.life().hasAnswered();
+        }
+        if (intercepted != null) {
+            intercepted.end(failure);
+        }
+    }
+}
