@@ -57,6 +57,7 @@ class QuickActorsTest {
     enum Kind {
         QUICK,
         BLOCKS,
+        PAUSES,
         THROWS,
         REPLIES_LATER
     }
@@ -76,7 +77,7 @@ class QuickActorsTest {
     private final ActorSystem<Void> system = NearAndFar.system("""
             swell.replica-host.user-code-dispatcher.thread-pool-executor.fixed-pool-size = 32
             swell.deployments { counted {}, blocking.replicas = 16, hanging.replicas = 2, throwing {}, later {}, spread.replicas = 3 }
-            swell.deployments { shrinking.replicas = 3, told.replicas = 2, shared {}, own {}, starved {} }
+            swell.deployments { shrinking.replicas = 3, told.replicas = 2, shared {}, pausing {}, own {}, starved {} }
             swell.management { enabled = true, port = 0 }
             own { type = PinnedDispatcher, executor = thread-pool-executor }
             """);
@@ -85,7 +86,16 @@ class QuickActorsTest {
 
     private NodeBuilder register(NodeBuilder node) {
         for (String name : List.of(
-                "counted", "blocking", "hanging", "throwing", "later", "spread", "shrinking", "told", "shared")) {
+                "counted",
+                "blocking",
+                "hanging",
+                "throwing",
+                "later",
+                "spread",
+                "shrinking",
+                "told",
+                "shared",
+                "pausing")) {
             node.actor(name, Command.class, actor(name));
         }
         return node;
@@ -115,6 +125,7 @@ class QuickActorsTest {
     private void work(Job job) throws InterruptedException {
         switch (job.kind()) {
             case QUICK -> {}
+            case PAUSES -> LockSupport.parkNanos(job.number() % 23 * 500_000L);
             case THROWS -> throw new IllegalArgumentException("job " + job.number() + " is bad");
             case BLOCKS -> {
                 blocked.incrementAndGet();
@@ -268,6 +279,25 @@ class QuickActorsTest {
         await().atMost(PATIENCE)
                 .untilAsserted(
                         () -> assertThat(requests("throwing", "handler_failed")).isEqualTo(5));
+    }
+
+    /** Each pause may get its request before its turn, within it, or just after it. */
+    @Test
+    void anActorThatPausesNowAndThenEndsEachMessageAndComesToRest() {
+        ActorRef<Command> router = spawn(swell.router("pausing", Command.class));
+        int warmUp = warmUp(router, 1);
+
+        IntStream.rangeClosed(1, 30_000)
+                .forEach(number ->
+                        router.tell(new Job(number, number % 500 == 0 ? Kind.PAUSES : Kind.QUICK, system.ignoreRef())));
+
+        awaitEachOnceAndInOrder("pausing", 30_000);
+        await().atMost(PATIENCE).until(() -> requests("pausing", "completed") == warmUp + 30_000);
+        await().atMost(PATIENCE)
+                .during(Duration.ofMillis(1_500))
+                .untilAsserted(
+                        () -> assertThat(status("pausing").toString()).doesNotContain("has not finished a message"));
+        assertThat(ask(router, 0, Kind.QUICK)).succeedsWithin(PATIENCE);
     }
 
     @Test

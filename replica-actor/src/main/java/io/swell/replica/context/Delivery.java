@@ -29,6 +29,7 @@ public final class Delivery {
     }
 
     private static final String NO_REPLY = "the actor has not replied";
+    private static final BitSet NONE = new BitSet(0);
 
     /** Null outside of a replica, and for a quick message that is not booked. */
     public volatile @Nullable ActiveRequest request;
@@ -39,10 +40,16 @@ public final class Delivery {
     /** Fails only for a single message. */
     public final CompletableFuture<Done> end = new CompletableFuture<>();
 
+    /** Of a quick message: whether the actor's state counts it. */
+    public boolean isCounted;
+
     private final int size;
-    private final BitSet finished = new BitSet();
-    private final BitSet withoutSlot = new BitSet();
-    private final Map<Integer, Throwable> failures = new TreeMap<>();
+
+    // Most deliveries are quick messages, which need none of these.
+    private BitSet finished = NONE;
+    private BitSet withoutSlot = NONE;
+    private Map<Integer, Throwable> failures = Map.of();
+
     private int taken;
     private int begun;
     private boolean isSetAside;
@@ -95,16 +102,23 @@ public final class Delivery {
     }
 
     public void releaseSlot(int index) {
-        withoutSlot.set(index);
+        withoutSlot = with(withoutSlot, index);
+    }
+
+    private static BitSet with(BitSet messages, int index) {
+        BitSet own = messages.isEmpty() ? new BitSet() : messages;
+        own.set(index);
+        return own;
     }
 
     /** Only its first end counts. */
     public void finish(int index, @Nullable Throwable failure) {
         if (failure != null && !finished.get(index)) {
+            failures = failures.isEmpty() ? new TreeMap<>() : failures;
             failures.put(index, failure);
         }
-        finished.set(index);
-        withoutSlot.set(index);
+        finished = with(finished, index);
+        releaseSlot(index);
     }
 
     public boolean isFinished() {

@@ -137,7 +137,8 @@ public record SpawningContext(
         @Override
         public Behavior<T> aroundReceive(TypedActorContext<T> context, T message, ReceiveTarget<T> target) {
             try {
-                return CallOrigin.ofThread() instanceof TurnOrigin // a request's turn knows both already
+                CallOrigin known = CallOrigin.ofThread();
+                return known instanceof TurnOrigin || origin.equals(known) // a turn knows both already
                         ? target.apply(context, message)
                         : CurrentReplica.call(replica, () -> origin.asOriginOf(() -> target.apply(context, message)));
             } catch (Error e) {

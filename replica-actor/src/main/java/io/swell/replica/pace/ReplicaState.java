@@ -168,8 +168,10 @@ public final class ReplicaState {
         visit.habits = habits;
         visit.until = until;
         visit.begunNanos = nowNanos;
-        progressNanos = nowNanos;
-        computedNanos = 0;
+        if (nowNanos - progressNanos > 0) { // it may learn of a turn only at its end
+            progressNanos = nowNanos;
+            computedNanos = 0;
+        }
         return until.isFound() ? pace.mayReplyLater(habits, until, nowNanos) : until != Until.END_OF_TURN;
     }
 

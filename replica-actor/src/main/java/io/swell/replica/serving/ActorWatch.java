@@ -25,7 +25,7 @@ final class ActorWatch {
     private static final Sickness WITHOUT_HEAP = new Sickness(
             ServingState.WITHOUT_HEAP, "its node has no room for what an actor keeps after its first message");
 
-    private final ActorInbox inbox;
+    final ActorInbox inbox;
     private final Work.Site site;
     private final RunningRequests requests;
     private final MessageDoor door;

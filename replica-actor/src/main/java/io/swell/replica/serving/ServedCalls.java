@@ -232,6 +232,7 @@ public final class ServedCalls implements Work {
         }
         request.deliveredAs(quick.delivery());
         quick.delivery().request = request;
+        actor.inbox.isBooked(quick.delivery());
         endLater(request, quick.delivery().end.handle(Outcome::new));
         afterEvent();
         return true;

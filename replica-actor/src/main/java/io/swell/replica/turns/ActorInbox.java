@@ -251,12 +251,7 @@ public final class ActorInbox implements RequestGauge.Actor {
         return isClear && (its == null || !its.isFull());
     }
 
-    /** Returns the time afterwards. If the message has not simply ended, the actor {@link #isServing} it still. */
-    long giveQuickTurn(TurnTaker actor, Delivery delivery, long nowNanos) {
-        return new Turn(this, actor, delivery, delivery.beginNext(), true).run(nowNanos);
-    }
-
-    /** On the actor's thread, or with the lock. */
+    /** Needs the lock. */
     boolean isServing(Delivery delivery) {
         return served == delivery;
     }
@@ -281,6 +276,11 @@ public final class ActorInbox implements RequestGauge.Actor {
     void endBooked(Delivery delivery) {
         synchronized (pace) {
             delivery.finish(0, null);
+            if (delivery.isCounted) {
+                state.withdrawn(1);
+                served = served == delivery ? null : served;
+                noteIfCaughtUp();
+            }
         }
         leave(delivery);
         settle(delivery, true);
@@ -348,9 +348,20 @@ public final class ActorInbox implements RequestGauge.Actor {
         }
     }
 
-    /** Needs the lock. */
-    void serves(Delivery delivery) {
-        served = delivery;
+    /** For a quick message that has got its request, perhaps just after its turn. */
+    public void isBooked(Delivery quick) {
+        synchronized (pace) {
+            count(quick);
+        }
+    }
+
+    /** Needs the lock. Tells the state of a quick message, once. */
+    void count(Delivery quick) {
+        if (!quick.isCounted) {
+            quick.isCounted = true;
+            served = quick;
+            state.delivered(1, quick.deliveredNanos);
+        }
     }
 
     void leaveOpen(Turn turn) {
@@ -369,7 +380,8 @@ public final class ActorInbox implements RequestGauge.Actor {
     }
 
     /** Needs the lock. For a quick message that has ended with its turn. Returns whether the replica must be woken. */
-    boolean endServing() {
+    boolean endServing(Delivery quick) {
+        quick.isCounted = false;
         boolean hasNews = wasFull || hasSurplus;
         served = null;
         wasFull = false;

@@ -71,6 +71,7 @@ public final class Puller {
         final Class<?> type;
         int points;
         boolean endsInTurn;
+        long notedNanos = System.nanoTime();
 
         Trust(Class<?> type) {
             this.type = type;
@@ -105,16 +106,23 @@ public final class Puller {
 
     private static final int TURNS_IN_MEAN = 64;
 
+    /** Of the ordinary quick turns for one class, the {@code ReplicaState} learns of one in this time. A longer turn is not ordinary. */
+    private static final long SAMPLE_NANOS = 1_000_000;
+
+    /** After any other turn it learns of so many, which is more than it remembers. Failures would otherwise seem to come in a row. */
+    private static final int NOTED_IN_A_ROW = 256;
+
     private final ActorInbox inbox;
     private final SpawningContext replica;
     private final Letters letters;
     private final List<Place> places = new CopyOnWriteArrayList<>();
     private final Map<Class<?>, Trust> byClass = new ConcurrentHashMap<>();
 
-    /** Of the latest message. Only the actor's thread writes this and the next two. */
+    /** Of the latest message. Only the actor's thread writes this and the next three. */
     private Trust latest = new Trust(Void.class);
 
     private long meanNanos;
+    private int toBeNoted;
 
     /** Whether its latest row has left messages waiting. */
     private boolean isBehind;
@@ -162,9 +170,28 @@ public final class Puller {
         return Objects.requireNonNull(quick);
     }
 
-    /** On the actor's thread, after the turn of any router's message. */
-    void turnTook(Class<?> message, long nanos, boolean hasEnded) {
-        Trust trust = latest.type == message ? latest : byClass.computeIfAbsent(message, Trust::new);
+    /** On the actor's thread, after a quick turn that has ended its message. Unless it is part of the sample, nothing else must be told. */
+    boolean goesUnnoted(Class<?> message, long beganNanos, long nowNanos) {
+        Trust trust = trustOf(message);
+        if (toBeNoted > 0 || nowNanos - beganNanos >= SAMPLE_NANOS || beganNanos - trust.notedNanos >= SAMPLE_NANOS) {
+            trust.notedNanos = nowNanos;
+            return false;
+        }
+        learn(trust, nowNanos - beganNanos, true);
+        return true;
+    }
+
+    /** On the actor's thread, after any other turn of a router's message. */
+    void turnTook(Class<?> message, long nanos, boolean hasEnded, boolean isOrdinary) {
+        toBeNoted = hasEnded && isOrdinary && nanos < SAMPLE_NANOS ? Math.max(0, toBeNoted - 1) : NOTED_IN_A_ROW;
+        learn(trustOf(message), nanos, hasEnded);
+    }
+
+    private Trust trustOf(Class<?> message) {
+        return latest.type == message ? latest : byClass.computeIfAbsent(message, Trust::new);
+    }
+
+    private void learn(Trust trust, long nanos, boolean hasEnded) {
         trust.points = nanos < SHORT_NANOS
                 ? Math.min(MOST_POINTS, trust.points + 1)
                 : nanos < BLOCKED_NANOS ? Math.max(0, trust.points - 2 - (int) (nanos / NANOS_PER_POINT)) : 0;
@@ -240,8 +267,9 @@ public final class Puller {
                 return turns;
             }
             ended = quick().delivery();
-            nowNanos = inbox.giveQuickTurn(actor, ended, nowNanos);
-            if (inbox.isServing(ended)) {
+            Turn turn = new Turn(inbox, actor, ended, ended.beginNext(), true);
+            nowNanos = turn.run(nowNanos);
+            if (!turn.isOver) {
                 place.seat.book(nowNanos);
                 quick = null;
                 inbox.afterBookedTurn(ended);

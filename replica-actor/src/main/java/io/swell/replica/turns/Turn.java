@@ -1,5 +1,6 @@
 package io.swell.replica.turns;
 
+import akka.actor.ActorRef;
 import io.swell.replica.context.ActiveRequest;
 import io.swell.replica.context.Delivery;
 import io.swell.replica.context.InterceptedRequest;
@@ -34,10 +35,14 @@ final class Turn extends Visit implements Consumer<@Nullable Throwable>, ChildMa
     private boolean isCall;
     private long waitedNanos;
     private Class<?> type = Void.class;
+    private Until awaits = Until.END_OF_TURN;
     private long beganNanos;
 
-    /** Whether it has begun without a request. */
+    /** Whether it has begun without a request. The state then learns of it only afterwards, if at all. */
     final boolean isQuick;
+
+    /** Whether it is quick, and has left nothing to do. The actor's thread only. */
+    boolean isOver;
 
     /** The thread of a quick message, during its {@code receive}. Others only compare it with themselves. */
     private @Nullable Thread receiving;
@@ -70,19 +75,31 @@ final class Turn extends Visit implements Consumer<@Nullable Throwable>, ChildMa
         } catch (Throwable refused) {
             synchronized (pace) {
                 failure = refused;
-                inbox.serves(own);
-                state.withdrawn(isQuick ? 0 : 1);
+                if (isQuick) {
+                    inbox.count(own);
+                }
+                state.withdrawn(1);
                 state.forget(this);
             }
             carryOut();
             return nowNanos;
         }
-        inbox.turnBegins();
-        begin(own, letter, isQuick ? nowNanos : System.nanoTime());
+        type = letter.original().getClass();
+        awaits = letter.until();
+        if (isQuick) {
+            beganNanos = nowNanos;
+        } else {
+            inbox.turnBegins();
+            beganNanos = System.nanoTime();
+            noteBegin(own);
+        }
         receiving = isQuick ? Thread.currentThread() : null;
         Throwable ofScope = receive(letter.message());
         receiving = null;
         if (ofScope == null && actor.isInTurn()) {
+            if (isQuick) {
+                noteBegin(own);
+            }
             inbox.leaveOpen(this);
             if (hasRepliedInTurn) {
                 hasRepliedInTurn = false;
@@ -115,15 +132,30 @@ final class Turn extends Visit implements Consumer<@Nullable Throwable>, ChildMa
         Throwable thrown = ofScope == null ? actor.endTurn() : ofScope;
         boolean isStashed = thrown == null && actor.hasStashed();
         ChildMarkers markers = inbox.markers();
-        if (thrown == null && markers != null && !hasRepliedInTurn && !hasEnded() && !isStashed) {
-            followChild(markers);
-        }
+        boolean isOrdinary = thrown == null && !isStashed;
+        ActorRef worker =
+                isOrdinary && markers != null && !hasRepliedInTurn && !hasEnded() ? markers.findWorker() : null;
         long nowNanos = System.nanoTime();
+        Puller its = isCall ? null : inbox.puller();
+        if (mayBeAll) {
+            boolean hasEnded = !hasEnded() && (hasRepliedInTurn || (awaits == Until.END_OF_TURN && worker == null));
+            if (isOrdinary
+                    && hasEnded
+                    && own.request == null
+                    && its != null
+                    && its.goesUnnoted(type, beganNanos, nowNanos)) {
+                delivery = null;
+                isOver = true;
+                return nowNanos;
+            }
+            noteBegin(own);
+        }
+        if (worker != null) {
+            follow(worker, Objects.requireNonNull(markers));
+        }
         long nestedNanos = own.nestedWaitNanos();
         List<Visit> overtaken;
-        Puller its = isCall ? null : inbox.puller();
         boolean hasEndedInTurn;
-        boolean isAll;
         boolean hasNews = false;
         synchronized (pace) {
             if (hasRepliedInTurn) {
@@ -139,16 +171,17 @@ final class Turn extends Visit implements Consumer<@Nullable Throwable>, ChildMa
             overtaken = state.turnEnds(this, nestedNanos, nowNanos);
             inbox.turnHasEnded(its != null, nowNanos);
             hasEndedInTurn = verdict() == Verdict.DONE;
-            isAll = mayBeAll && hasEndedInTurn && failure == null && delivery != null;
-            if (isAll) {
+            isOrdinary &= !hasFailed();
+            isOver = mayBeAll && hasEndedInTurn && failure == null && delivery != null;
+            if (isOver) {
                 delivery = null;
-                hasNews = inbox.endServing();
+                hasNews = inbox.endServing(own);
             }
         }
         if (its != null) {
-            its.turnTook(type, nowNanos - beganNanos, hasEndedInTurn);
+            its.turnTook(type, nowNanos - beganNanos, hasEndedInTurn, isOrdinary);
         }
-        if (isAll) {
+        if (isOver) {
             ended();
         } else {
             carryOut();
@@ -160,17 +193,14 @@ final class Turn extends Visit implements Consumer<@Nullable Throwable>, ChildMa
         return nowNanos;
     }
 
-    private void followChild(ChildMarkers below) {
-        akka.actor.ActorRef worker = below.findWorker();
-        if (worker != null) {
-            synchronized (pace) {
-                state.passedToChild(this, isAsk, System.nanoTime());
-            }
-            below.follow(worker, this);
-            int lanes = below.lanesWith(worker);
-            synchronized (pace) {
-                state.setChildren(lanes);
-            }
+    private void follow(ActorRef worker, ChildMarkers below) {
+        synchronized (pace) {
+            state.passedToChild(this, isAsk, System.nanoTime());
+        }
+        below.follow(worker, this);
+        int lanes = below.lanesWith(worker);
+        synchronized (pace) {
+            state.setChildren(lanes);
         }
     }
 
@@ -190,16 +220,13 @@ final class Turn extends Visit implements Consumer<@Nullable Throwable>, ChildMa
         }
     }
 
-    private void begin(Delivery own, Delivery.Letter letter, long nowNanos) {
-        type = letter.original().getClass();
-        beganNanos = nowNanos;
+    private void noteBegin(Delivery own) {
         synchronized (pace) {
             if (isQuick) {
-                inbox.serves(own);
-                state.delivered(1, nowNanos);
+                inbox.count(own);
             }
-            waitedNanos = nowNanos - own.deliveredNanos;
-            isAsk = state.turnBegins(this, type, letter.until(), nowNanos) && delivery != null;
+            waitedNanos = beganNanos - own.deliveredNanos;
+            isAsk = state.turnBegins(this, type, awaits, beganNanos) && delivery != null;
         }
         ReplicaOrigin origin = inbox.origin();
         if (isAsk && origin != null) {
@@ -251,17 +278,17 @@ final class Turn extends Visit implements Consumer<@Nullable Throwable>, ChildMa
             return;
         }
         Delivery own;
-        boolean isOver;
+        boolean isFinished;
         boolean isInTurn;
         synchronized (pace) {
             own = delivery;
             if (own == null || verdict() == Verdict.HOLDS_ITS_SLOT) {
                 return;
             }
-            isOver = verdict() != Verdict.SET_ASIDE;
+            isFinished = verdict() != Verdict.SET_ASIDE;
             isInTurn = inbox.isServing(own);
             own.releaseSlot(index);
-            if (isOver) {
+            if (isFinished) {
                 delivery = null;
                 failure = failure == null && verdict() == Verdict.LOST ? whyLost() : failure;
                 own.finish(index, failure);
@@ -270,7 +297,7 @@ final class Turn extends Visit implements Consumer<@Nullable Throwable>, ChildMa
                 }
             }
         }
-        if (isOver) {
+        if (isFinished) {
             ended();
         }
         if (isCall || !isInTurn) {
