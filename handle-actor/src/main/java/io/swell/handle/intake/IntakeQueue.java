@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The mailbox of a router, a pool or a spawned handle, with an {@link Intake} before it. A {@code Behavior} cannot choose its mailbox, so the
  * running actor puts this around the queue that it has.
+ *
+ * <p>Such an actor only passes its messages on, which takes less time than scheduling it. So this gives it several for each that Akka's
+ * {@code throughput} allows.
  */
 public final class IntakeQueue implements MessageQueue {
 
@@ -37,6 +40,9 @@ public final class IntakeQueue implements MessageQueue {
             .findFirst()
             .orElse(null);
 
+    private static final int BURST = 16;
+
+    private final ActorCell cell;
     private final MessageQueue inner;
 
     /** In the order of the inner queue. */
@@ -48,7 +54,8 @@ public final class IntakeQueue implements MessageQueue {
     /** Of the message that the actor has now. The actor's thread only. */
     private Runnable release = Intake.UNCOUNTED;
 
-    private IntakeQueue(MessageQueue inner, Intake intake, Owner owner) {
+    private IntakeQueue(ActorCell cell, MessageQueue inner, Intake intake, Owner owner) {
+        this.cell = cell;
         this.inner = inner;
         this.intake = intake;
         this.owner = owner;
@@ -67,7 +74,7 @@ public final class IntakeQueue implements MessageQueue {
                 || !(present instanceof UnboundedMailbox.MessageQueue || present instanceof NodeMessageQueue)) {
             return null;
         }
-        IntakeQueue queue = new IntakeQueue(present, intake, owner);
+        IntakeQueue queue = new IntakeQueue((ActorCell) actor, present, intake, owner);
         VarHandle.releaseFence(); // senders read the field without a lock
         try {
             QUEUE_OF_MAILBOX.set(mailbox, queue);
@@ -102,8 +109,21 @@ public final class IntakeQueue implements MessageQueue {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // identity is meant
     public @Nullable Envelope dequeue() {
+        Envelope letter = next();
+        for (int given = 1; given < BURST && letter != null && inner.hasMessages(); given++) {
+            cell.invoke(letter);
+            Mailbox mailbox = cell.mailbox();
+            if (!mailbox.shouldProcessMessage() || mailbox.hasSystemMessages()) {
+                return null;
+            }
+            letter = next();
+        }
+        return letter;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // identity is meant
+    private @Nullable Envelope next() {
         takeRoom().run();
         Envelope letter = inner.dequeue();
         Counted first = counted.peek();
