@@ -28,6 +28,11 @@ public final class Delivery {
         Letter open(int index, Consumer<@Nullable Throwable> onReply) throws Exception;
     }
 
+    /** An {@code onReply} that is also told before the reply is sent. */
+    public interface ReplyListener extends Consumer<@Nullable Throwable> {
+        void replyLeaves();
+    }
+
     private static final String NO_REPLY = "the actor has not replied";
     private static final BitSet NONE = new BitSet(0);
 
@@ -55,7 +60,9 @@ public final class Delivery {
     private boolean isSetAside;
 
     public Delivery(@Nullable ActiveRequest request, int size, Letters letters, long nowNanos) {
-        this.request = request;
+        if (request != null) { // it spares a quick message the fence
+            this.request = request;
+        }
         this.size = size;
         this.taken = size;
         this.letters = letters;

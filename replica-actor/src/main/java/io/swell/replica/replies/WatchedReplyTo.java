@@ -11,7 +11,9 @@ import akka.pattern.StatusReply;
 import akka.remote.RemoteActorRef;
 import akka.serialization.Serialization;
 import akka.serialization.Serialization$;
+import io.swell.replica.context.Delivery;
 import io.swell.shared.transport.ForwardingRef;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import scala.util.DynamicVariable;
@@ -25,6 +27,11 @@ import scala.util.DynamicVariable;
 @SuppressWarnings("serial") // Java serializes the original
 public final class WatchedReplyTo extends ForwardingRef {
 
+    /** Its writes need no fence, which a quick turn would notice. */
+    @SuppressWarnings("rawtypes")
+    private static final AtomicReferenceFieldUpdater<WatchedReplyTo, Consumer> ON_REPLY =
+            AtomicReferenceFieldUpdater.newUpdater(WatchedReplyTo.class, Consumer.class, "onReply");
+
     private final InternalActorRef original;
     private final ReplyWay replies;
     private volatile @Nullable Consumer<@Nullable Throwable> onReply;
@@ -33,7 +40,7 @@ public final class WatchedReplyTo extends ForwardingRef {
             InternalActorRef original, ReplyWay replies, @Nullable Consumer<@Nullable Throwable> onReply) {
         this.replies = replies;
         this.original = original;
-        this.onReply = onReply;
+        ON_REPLY.lazySet(this, onReply);
     }
 
     /** Whether it is an ordinary reference, typed or classic. */
@@ -69,6 +76,9 @@ public final class WatchedReplyTo extends ForwardingRef {
         if (reply == null) {
             throw new InvalidMessageException("a reply must not be null");
         }
+        if (onReply instanceof Delivery.ReplyListener listener) {
+            listener.replyLeaves();
+        }
         Throwable unsendable = replies.send(reply, original, sender);
         if (unsendable != null) {
             note(unsendable);
@@ -101,7 +111,7 @@ public final class WatchedReplyTo extends ForwardingRef {
     private void note(@Nullable Throwable error) {
         Consumer<@Nullable Throwable> first = onReply;
         if (first != null) {
-            onReply = null;
+            ON_REPLY.lazySet(this, null);
             first.accept(error);
         }
     }

@@ -91,7 +91,7 @@ public final class Puller {
     /** Beside a longer turn, a request costs little. */
     private static final long SHORT_NANOS = 100_000;
 
-    /** Such a turn costs all points. Shorter ones cost few, since on busy CPUs the thread that a reply wakes often takes over for a moment. */
+    /** Such a turn costs all points. Shorter ones cost few, since on busy CPUs another thread often takes over for a moment. */
     private static final long BLOCKED_NANOS = 10_000_000;
 
     private static final long NANOS_PER_POINT = 500_000;
@@ -101,8 +101,8 @@ public final class Puller {
 
     private static final long ROW_NANOS = 500_000;
 
-    /** About the CPU time of waking a thread. Shorter turns should run one after the other. */
-    private static final long WAKING_NANOS = 8_000;
+    /** About the CPU time of waking a thread, and of a reply that wakes one. Shorter turns should run one after the other. */
+    private static final long WAKING_NANOS = 25_000;
 
     private static final int TURNS_IN_MEAN = 64;
 
@@ -185,6 +185,11 @@ public final class Puller {
     void turnTook(Class<?> message, long nanos, boolean hasEnded, boolean isOrdinary) {
         toBeNoted = hasEnded && isOrdinary && nanos < SAMPLE_NANOS ? Math.max(0, toBeNoted - 1) : NOTED_IN_A_ROW;
         learn(trustOf(message), nanos, hasEnded);
+    }
+
+    /** On the actor's thread. */
+    boolean isFullyTrusted(Class<?> message) {
+        return trustOf(message).points == MOST_POINTS;
     }
 
     private Trust trustOf(Class<?> message) {

@@ -14,20 +14,19 @@ import io.swell.shared.text.Failures;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One message, from its turn to its end. It accepts the first reply. The lock of the pace guards it. */
 @SuppressWarnings("ReferenceEquality") // identity is meant
-final class Turn extends Visit implements Consumer<@Nullable Throwable>, ChildMarkers.Task {
+final class Turn extends Visit implements Delivery.ReplyListener, ChildMarkers.Task {
     private final ActorInbox inbox;
     private final ActorPace pace;
     private final ReplicaState state;
     private final TurnTaker actor;
     private final int index;
 
-    /** Null once it has finished: an actor may keep a {@code replyTo} for ever, which must not keep the whole run. */
-    private volatile @Nullable Delivery delivery;
+    /** Null once it has finished: an actor may keep a {@code replyTo} for ever, which must not keep the whole run. Without the lock, only null is certain. */
+    private @Nullable Delivery delivery;
 
     private @Nullable InterceptedRequest intercepted;
     private @Nullable Throwable failure;
@@ -44,11 +43,16 @@ final class Turn extends Visit implements Consumer<@Nullable Throwable>, ChildMa
     /** Whether it is quick, and has left nothing to do. The actor's thread only. */
     boolean isOver;
 
-    /** The thread of a quick message, during its {@code receive}. Others only compare it with themselves. */
+    /** The actor's thread, during its {@code receive}. Others only compare it with themselves. */
     private @Nullable Thread receiving;
 
     /** Such a reply is noted with the turn's end, which saves two locks and a clock read. */
     private boolean hasRepliedInTurn;
+
+    /** When it began to send its reply, and for how long; 0 if that is not timed. The thread that a reply wakes may take the actor's CPU. */
+    private long replyBeganNanos;
+
+    private long replyNanos;
 
     Turn(ActorInbox inbox, TurnTaker actor, Delivery delivery, int index, boolean isQuick) {
         this.inbox = inbox;
@@ -93,7 +97,7 @@ final class Turn extends Visit implements Consumer<@Nullable Throwable>, ChildMa
             beganNanos = System.nanoTime();
             noteBegin(own);
         }
-        receiving = isQuick ? Thread.currentThread() : null;
+        receiving = Thread.currentThread();
         Throwable ofScope = receive(letter.message());
         receiving = null;
         if (ofScope == null && actor.isInTurn()) {
@@ -143,7 +147,7 @@ final class Turn extends Visit implements Consumer<@Nullable Throwable>, ChildMa
                     && hasEnded
                     && own.request == null
                     && its != null
-                    && its.goesUnnoted(type, beganNanos, nowNanos)) {
+                    && its.goesUnnoted(type, beganNanos + replyNanos, nowNanos)) {
                 delivery = null;
                 isOver = true;
                 return nowNanos;
@@ -179,7 +183,7 @@ final class Turn extends Visit implements Consumer<@Nullable Throwable>, ChildMa
             }
         }
         if (its != null) {
-            its.turnTook(type, nowNanos - beganNanos, hasEndedInTurn, isOrdinary);
+            its.turnTook(type, nowNanos - beganNanos - replyNanos, hasEndedInTurn, isOrdinary);
         }
         if (isOver) {
             ended();
@@ -235,10 +239,22 @@ final class Turn extends Visit implements Consumer<@Nullable Throwable>, ChildMa
     }
 
     @Override
+    public void replyLeaves() {
+        Puller its = inbox.puller();
+        if (receiving == Thread.currentThread() && its != null && !its.isFullyTrusted(type)) {
+            replyBeganNanos = System.nanoTime();
+        }
+    }
+
+    @Override
     public void accept(@Nullable Throwable error) {
-        if (error == null && receiving == Thread.currentThread()) {
-            hasRepliedInTurn = true;
-            return;
+        if (receiving == Thread.currentThread()) {
+            replyNanos += replyBeganNanos == 0 ? 0 : System.nanoTime() - replyBeganNanos;
+            replyBeganNanos = 0;
+            if (isQuick && error == null) {
+                hasRepliedInTurn = true;
+                return;
+            }
         }
         Delivery own = delivery;
         long nestedNanos = own == null ? 0 : own.nestedWaitNanos();
