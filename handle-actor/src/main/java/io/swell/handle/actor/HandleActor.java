@@ -54,6 +54,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import scala.concurrent.ExecutionContext;
 
 /**
  * Takes one caller's calls to a deployment, or the messages of a {@code RouterGroup}.
@@ -165,8 +166,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     private static final WaitingMemory MEMORY_OF_POOLS = new WaitingMemory(
             Runtime.getRuntime().maxMemory(), request -> RequestSize.of(request, HandleActor.MEMORY_OF_POOLS::holds));
 
-    /** Akka's scheduler rounds it up to its tick, of 10 ms by default. */
-    private static final Duration NEXT_TICK = Duration.ofMillis(1);
+    private static final ExecutionContext SCHEDULERS_THREAD = ExecutionContext.fromExecutor(Runnable::run);
 
     private static final String LEAVING = "this process is leaving";
 
@@ -351,9 +351,14 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         }
 
         @Override
-        public void planTick() {
+        public void tick() {
+            self.tell(RouterHandle.Signal.TICK);
+        }
+
+        @Override
+        public void after(Duration delay, Runnable task) {
             try {
-                getContext().scheduleOnce(NEXT_TICK, self, RouterHandle.Signal.TICK);
+                var _ = getContext().getSystem().scheduler().scheduleOnce(delay, task, SCHEDULERS_THREAD);
             } catch (IllegalStateException systemHasEnded) {
                 // The handle stops with it.
             }

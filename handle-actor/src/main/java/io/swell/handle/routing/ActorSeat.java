@@ -10,6 +10,7 @@ import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.runs.LocalActor;
 import io.swell.shared.protocol.runs.LocalActor.Taker;
 import io.swell.shared.protocol.runs.LocalActor.Wish;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +66,9 @@ final class ActorSeat implements LocalActor.Seat {
     private int ended;
     private long waitedNanos;
     private long busyNanos;
+
+    /** Ended messages of the present row. The JVM has one lock for the memory of all that wait. */
+    private final List<RoutedMessage> holdMemory = new ArrayList<>(0);
 
     private long askedInPeriod;
 
@@ -128,6 +132,7 @@ final class ActorSeat implements LocalActor.Seat {
                 return true;
             }
             release();
+            releaseMemory();
             boolean rests = isQuickNow && first == null && seats.acceptArrivals;
             if (!rests && wish != Wish.NOTHING) {
                 seats.arrivals.setBusy(this, false);
@@ -196,6 +201,13 @@ final class ActorSeat implements LocalActor.Seat {
         }
     }
 
+    private void releaseMemory() {
+        if (!holdMemory.isEmpty()) {
+            dispatcher.memory.release(ongoing.deployment, holdMemory);
+            holdMemory.clear();
+        }
+    }
+
     private void end(RoutedMessage message, long now) {
         long waited = Math.max(0, takenNanos - message.arrivedNanos);
         if (ended > 0 && Math.abs(waited - waitedNanos) > Math.max(LONG_NANOS, waited / WAIT_DIVISOR)) {
@@ -209,7 +221,7 @@ final class ActorSeat implements LocalActor.Seat {
         current = null;
         ongoing.endedQuickly(waited > seats.sloNanos, now);
         if (message.holdsMemory()) {
-            dispatcher.memory.release(ongoing.deployment, List.of(message));
+            holdMemory.add(message);
         }
         message.end(HANDLED);
         seats.planTick();
@@ -263,6 +275,7 @@ final class ActorSeat implements LocalActor.Seat {
     public void book(long now) {
         synchronized (ongoing) {
             seats.arrivals.setBusy(this, false);
+            releaseMemory();
             RoutedMessage message = current;
             if (message != null) {
                 current = null;

@@ -63,6 +63,10 @@ public final class Arrivals {
 
     private int quickSeats;
     private volatile long turnNanos;
+
+    /** If all of them take quick messages, the handle has nobody else for those that wait. */
+    private volatile int replicas;
+
     private int size;
     private boolean hasWokenHandle;
     private boolean isClosed;
@@ -90,9 +94,8 @@ public final class Arrivals {
             woken = resting.poll();
             if (woken == null) {
                 // The tick of a busy seat is planned, and finds the message if its actor blocks.
-                return quickSeats > 0 && size <= MOST_UNSEEN && size * turnNanos <= quickSeats * SHORT_NANOS
-                        ? Added.DONE
-                        : wakeHandle();
+                boolean isSoonTaken = quickSeats >= replicas || size * turnNanos <= quickSeats * SHORT_NANOS;
+                return quickSeats > 0 && size <= MOST_UNSEEN && isSoonTaken ? Added.DONE : wakeHandle();
             }
             woken.isResting = false;
         }
@@ -177,6 +180,15 @@ public final class Arrivals {
             seat.isQuick = isQuick;
             quickSeats += isQuick ? 1 : -1;
         }
+    }
+
+    /** Whether no message waits here, and each actor that takes quick ones waits for one. */
+    synchronized boolean isAtRest() {
+        return batches.isEmpty() && quickSeats > 0 && resting.size() == quickSeats;
+    }
+
+    void setReplicas(int count) {
+        replicas = count;
     }
 
     void setTurnNanos(long ofQuickMessages) {

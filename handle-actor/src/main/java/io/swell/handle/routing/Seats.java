@@ -4,6 +4,7 @@ import io.swell.handle.choice.RunningReplicas;
 import io.swell.handle.replicas.Nanos;
 import io.swell.handle.replicas.ReplicaLoad;
 import io.swell.shared.protocol.HandleCommand;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,11 @@ public final class Seats {
         /** Gives it an event at once. */
         void wake();
 
-        /** Has it call {@link #tick} as soon as its timers allow. */
-        void planTick();
+        /** Has it call {@link Seats#tick}. */
+        void tick();
+
+        /** Runs a short task on the thread of Akka's scheduler. */
+        void after(Duration delay, Runnable task);
 
         /** Needs the lock, as does the next. */
         void apply(HandleCommand answer, long now);
@@ -37,6 +41,12 @@ public final class Seats {
         /** Does on this thread what it does at any event: it takes in the arrivals, sends what it can, and sets its timers. */
         void catchUp(long now);
     }
+
+    /** Akka's scheduler rounds it up to its tick, of 10 ms by default. */
+    private static final Duration SOON = Duration.ofMillis(1);
+
+    /** While all actors rest, only the counts need a tick, and those can wait. */
+    private static final Duration LATER = Duration.ofMillis(100);
 
     final RequestDispatcher dispatcher;
     final MessageBacklog backlog;
@@ -46,6 +56,7 @@ public final class Seats {
     private final Queue<HandleCommand> answers = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isWoken = new AtomicBoolean();
     private final AtomicBoolean isTickPlanned = new AtomicBoolean();
+    private final AtomicBoolean isCountPlanned = new AtomicBoolean();
 
     /** Whether any free actor may have any new message, so that the {@code ReplicaPicker} has nothing to decide. */
     boolean allowQuick;
@@ -84,6 +95,7 @@ public final class Seats {
         running.withTried()
                 .filter(it -> it.isHere() && !byReplica.containsKey(it))
                 .forEach(it -> ActorSeat.join(it, this).ifPresent(seat -> byReplica.put(it, seat)));
+        arrivals.setReplicas(running.replicas().size());
         hasRemote = running.replicas().stream().anyMatch(it -> !it.isHere());
         sloNanos = running.limits().sloWait().map(Nanos::of).orElse(Long.MAX_VALUE);
     }
@@ -137,7 +149,21 @@ public final class Seats {
 
     void planTick() {
         if (!isTickPlanned.get() && !isTickPlanned.getAndSet(true)) {
-            handle.planTick();
+            handle.after(SOON, this::tickUnlessAtRest);
+        }
+    }
+
+    private void tickUnlessAtRest() {
+        isTickPlanned.set(false);
+        if (!arrivals.isAtRest()) {
+            if (!isTickPlanned.getAndSet(true)) {
+                handle.tick();
+            }
+        } else if (!isCountPlanned.getAndSet(true)) {
+            handle.after(LATER, () -> {
+                isCountPlanned.set(false);
+                handle.tick();
+            });
         }
     }
 
