@@ -1,6 +1,9 @@
 package io.swell.replica.replies;
 
 import io.swell.shared.codec.Creators;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -17,11 +20,16 @@ final class MessageCopier {
 
     private final List<Field> fields;
     private final Constructor<?> constructor;
+
+    /** Reads all fields at once. Reflection would take a tenth of a quick ask. */
+    private final MethodHandle reader;
+
     private final boolean isRecord;
     private final boolean isValue;
 
-    private MessageCopier(Class<?> type, List<Field> fields, Constructor<?> constructor) {
+    private MessageCopier(Class<?> type, List<Field> fields, Constructor<?> constructor) throws IllegalAccessException {
         this.fields = fields;
+        this.reader = readerOf(fields);
         this.constructor = constructor;
         this.isRecord = type.isRecord();
         this.isValue = declares(type, "equals", Object.class)
@@ -29,7 +37,7 @@ final class MessageCopier {
     }
 
     /**
-     * Null for a lambda, an {@code object} of Scala, a class with closed fields, and one whose finalizer would run for each copy.
+     * Null for a lambda, an {@code object} of Scala, a class with closed fields or over 250, and one whose finalizer would run for each copy.
      *
      * @param fields all of the class and its superclasses, in the order of their declaration
      */
@@ -46,9 +54,24 @@ final class MessageCopier {
                             fields.stream().map(Field::getType).toArray(Class<?>[]::new))
                     : Creators.runningOnly(Object.class.getConstructor(), type);
             return constructor.trySetAccessible() ? new MessageCopier(type, fields, constructor) : null;
-        } catch (NoSuchMethodException | LinkageError | IllegalStateException cannotBeCreated) {
+        } catch (ReflectiveOperationException
+                | LinkageError
+                | IllegalStateException
+                | IllegalArgumentException cannotBeCreated) {
             return null;
         }
+    }
+
+    private static MethodHandle readerOf(List<Field> fields) throws IllegalAccessException {
+        MethodHandle[] getters = new MethodHandle[fields.size()];
+        for (int i = 0; i < getters.length; i++) {
+            getters[i] = MethodHandles.lookup().unreflectGetter(fields.get(i)).asType(MethodType.genericMethodType(1));
+        }
+        MethodHandle toArray = MethodHandles.identity(Object[].class).asCollector(Object[].class, getters.length);
+        return MethodHandles.permuteArguments(
+                MethodHandles.filterArguments(toArray, 0, getters),
+                MethodType.methodType(Object[].class, Object.class),
+                new int[getters.length]);
     }
 
     private static boolean declares(Class<?> type, String method, Class<?>... parameters) {
@@ -63,12 +86,14 @@ final class MessageCopier {
     }
 
     @Nullable
-    Object[] valuesOf(Object message) throws IllegalAccessException {
-        @Nullable Object[] values = new Object[fields.size()];
-        for (int i = 0; i < values.length; i++) {
-            values[i] = fields.get(i).get(message);
+    Object[] valuesOf(Object message) {
+        try {
+            return (Object[]) reader.invokeExact(message);
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable neverFromGetters) {
+            throw new IllegalStateException(neverFromGetters);
         }
-        return values;
     }
 
     /** Throws what a record's constructor does. */
