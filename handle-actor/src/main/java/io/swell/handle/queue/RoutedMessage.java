@@ -4,6 +4,7 @@ import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import io.swell.shared.trace.NestedCall;
+import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ public final class RoutedMessage {
         private @Nullable Runnable afterLast;
 
         /** Whether a further message would travel alone. The receipt for the one before it may be on its way. A guess on other threads. */
-        protected final boolean sendsAlone() {
+        public final boolean sendsAlone() {
             return open <= 1;
         }
 
@@ -85,7 +86,8 @@ public final class RoutedMessage {
     /** Frees the room that it has had since it was sent; null for none. */
     private @Nullable Runnable release;
 
-    private volatile boolean hasEnded;
+    /** Not volatile, since a full fence for each quick message is dear. */
+    private boolean hasEnded;
 
     /** The sender is null unless a classic actor has sent it. */
     public RoutedMessage(Object content, @Nullable Object sender, Source source, @Nullable Own own) {
@@ -167,11 +169,14 @@ public final class RoutedMessage {
             release.run();
         }
         source.ended();
+        VarHandle.releaseFence();
         hasEnded = true;
     }
 
     /** Thread-safe. */
     public boolean hasEnded() {
-        return hasEnded;
+        boolean has = hasEnded;
+        VarHandle.acquireFence();
+        return has;
     }
 }

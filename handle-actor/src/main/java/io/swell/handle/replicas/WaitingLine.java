@@ -39,6 +39,9 @@ public final class WaitingLine {
     /** Length of the queue, so that checks whether it is empty need no lock. */
     private volatile int length;
 
+    /** The handle in a queue of one; otherwise null. */
+    private volatile @Nullable Waiter only;
+
     /** Whether this handle is first. It can be woken again from now on. */
     public boolean isTurnOf(Waiter waiter) {
         if (length == 0) {
@@ -55,7 +58,7 @@ public final class WaitingLine {
 
     /** Whether other handles are in the queue. */
     public boolean hasOthers(Waiter waiter) {
-        if (length == 0) {
+        if (length == 0 || only == waiter) {
             return false;
         }
         synchronized (this) {
@@ -101,7 +104,7 @@ public final class WaitingLine {
     private synchronized @Nullable Waiter afterLeaving(Waiter waiter) {
         boolean wasHead = head() == waiter;
         remove(waiter);
-        length = waiters.size();
+        noteLength();
         return wasHead ? newHead() : null;
     }
 
@@ -115,12 +118,17 @@ public final class WaitingLine {
         Place place = new Place(level, arrivedNanos, ++lastNumber);
         places.put(waiter, place);
         waiters.put(place, waiter);
-        length = waiters.size();
+        noteLength();
         if (head() == waiter) {
             headWoken = false;
             return null;
         }
         return wasHead ? newHead() : null;
+    }
+
+    private void noteLength() {
+        only = waiters.size() == 1 ? head() : null;
+        length = waiters.size();
     }
 
     private void remove(Waiter waiter) {

@@ -63,11 +63,14 @@ public final class RouterGroup {
         });
     }
 
-    /** @param isAlone whether its router has no other message open, so that no further one is worth waiting for */
-    void send(RoutedMessage message, boolean isAlone) {
+    /** If its router has no other message open, no further one is worth waiting for, and this thread runs the handle. */
+    void send(RoutedMessage message) {
         Entrance way = entrance();
         Arrivals.Added added = way.arrivals().add(message, traits.owner(), nest, System.nanoTime());
-        if (added == Arrivals.Added.WAKE_HANDLE && isAlone && traits.owner() == null) {
+        if (added == Arrivals.Added.WAKE_HANDLE
+                && message.own == null
+                && message.source.sendsAlone()
+                && traits.owner() == null) {
             HandleThreads.tellAndKeepTurn(way.handle(), RouterHandle.Signal.MESSAGES_ARRIVED)
                     .forEach(Runnable::run);
         } else if (added != Arrivals.Added.DONE) {

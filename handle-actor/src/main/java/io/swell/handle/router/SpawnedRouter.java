@@ -55,6 +55,7 @@ public final class SpawnedRouter extends RoutedMessage.Source {
 
     private final ActorSystem<?> system;
     private final ActorRef<?> self;
+    private final akka.actor.ActorRef deadLetters;
     private final RouterGroup group;
     private final List<CallInterceptor> interceptors;
     private final Predicate<Object> isStopMessage;
@@ -73,6 +74,7 @@ public final class SpawnedRouter extends RoutedMessage.Source {
         this.isStopMessage = isStopMessage;
         this.system = system;
         this.self = self;
+        this.deadLetters = system.classicSystem().deadLetters();
         this.group = group;
         this.interceptors = Interceptors.get(system).of(CallInterceptor.class);
     }
@@ -148,9 +150,10 @@ public final class SpawnedRouter extends RoutedMessage.Source {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // it spares the comparison of paths
     @Nullable
     Object senderOf(akka.actor.@Nullable ActorRef from) {
-        return system.classicSystem().deadLetters().equals(from) ? null : from;
+        return from == deadLetters || deadLetters.equals(from) ? null : from;
     }
 
     private static boolean isForRouter(Object message) {
@@ -200,7 +203,7 @@ public final class SpawnedRouter extends RoutedMessage.Source {
         } else if (isBroadcast || TRACING.isOn()) {
             var _ = send(message, sender, isBroadcast, CallContext.random());
         } else {
-            group.send(routed(message, sender, null), sendsAlone());
+            group.send(routed(message, sender, null));
         }
     }
 
@@ -225,7 +228,7 @@ public final class SpawnedRouter extends RoutedMessage.Source {
         Tracing.Step step = TRACING.call(group.traits.deployment(), context);
         CompletableFuture<RequestOutcome> ended = new CompletableFuture<>();
         step.endsWith(ended, outcome -> outcome instanceof Failure failure ? failure.message() : null);
-        group.send(routed(message, sender, new RoutedMessage.Own(step.context(), ended::complete, isBroadcast)), false);
+        group.send(routed(message, sender, new RoutedMessage.Own(step.context(), ended::complete, isBroadcast)));
         return ended;
     }
 

@@ -65,6 +65,7 @@ public class TurnQueue implements MessageQueue, ThreadsOnDemand.Guest {
 
     private final MessageQueue inner;
     private final ActorCell cell;
+    private final ActorRef deadLetters;
     private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
     private volatile @Nullable Owner owner;
     private volatile boolean isCalled;
@@ -91,6 +92,7 @@ public class TurnQueue implements MessageQueue, ThreadsOnDemand.Guest {
     private TurnQueue(MessageQueue inner, ActorCell cell) {
         this.inner = inner;
         this.cell = cell;
+        this.deadLetters = cell.system().deadLetters();
     }
 
     static TurnQueue around(MessageQueue inner, ActorCell cell) {
@@ -169,7 +171,10 @@ public class TurnQueue implements MessageQueue, ThreadsOnDemand.Guest {
     final void invoke(Object message, @Nullable ActorRef sender) {
         Envelope envelope = ThreadContext.followsMessages() ? stamp(message, sender) : null;
         try {
-            cell.invoke(envelope == null ? Envelope.apply(message, sender, cell.system()) : envelope);
+            cell.invoke(
+                    envelope == null
+                            ? Envelope.apply(message, sender == null ? deadLetters : sender, cell.system())
+                            : envelope);
         } catch (Throwable fatal) {
             fail(fatal);
         }
