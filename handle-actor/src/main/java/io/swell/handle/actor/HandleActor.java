@@ -346,6 +346,11 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         private final ActorRef<HandleCommand> self = getContext().getSelf();
 
         @Override
+        public long nanoTime() {
+            return nanoTime.getAsLong();
+        }
+
+        @Override
         public void wake() {
             self.tell(RouterHandle.Signal.LOOK);
         }

@@ -42,6 +42,12 @@ public record Window(ReplicaPace pace, long tripNanos, int credit, int size) {
 
     private static final int TRIPS_IN_MEAN = 8;
 
+    /** Beside a shorter turn, an ordinary wait for a lock would seem long. */
+    private static final long SLOW_NANOS = 10_000_000;
+
+    /** A run takes about so many times as long as that wait. */
+    private static final int RUN_PER_WAIT = 6;
+
     public Window with(ReplicaPace newer) {
         return of(newer, tripNanos, credit);
     }
@@ -93,6 +99,16 @@ public record Window(ReplicaPace pace, long tripNanos, int credit, int size) {
     public int longestRun(int open) {
         int run = Math.min(credit, Math.max(runByPace(), Math.min(LONGEST_RUN, (size - pace.lanes()) / 2)));
         return pace.cap() == 0 ? run : Math.max(1, Math.min(run, Math.min(pace.cap() / 2, 1 + pace.cap() - open)));
+    }
+
+    /**
+     * The run of a local actor that waits so long for its handle's lock; 1 unless its node is starved. There, the thread that has the lock
+     * waits for a CPU too, and single messages would leave the actors idle for most of their time.
+     */
+    public int runAfterWaiting(long lockNanos) {
+        return pace.cap() > 0 || pace.turnNanos() < SLOW_NANOS
+                ? 1
+                : Math.clamp(1 + RUN_PER_WAIT * lockNanos / pace.turnNanos(), 1, LONGEST_RUN);
     }
 
     private int runByPace() {

@@ -5,6 +5,7 @@ import io.swell.handle.queue.Attempt;
 import io.swell.handle.queue.MessageOrder;
 import io.swell.handle.queue.RoutedMessage;
 import io.swell.handle.replicas.ReplicaLoad;
+import io.swell.handle.replicas.Window;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.runs.LocalActor;
@@ -120,6 +121,7 @@ final class ActorSeat implements LocalActor.Seat {
             }
             boolean hadAnswers = seats.hasAnswers();
             if (hadAnswers) {
+                seats.waitedForLock(seats.handle.nanoTime() - now);
                 replica.setPulling(its.endsInTurn() && !dispatcher.hasOthersInLine());
                 if (wish == Wish.QUICK_MESSAGE && seats.allowQuick) {
                     reserve(); // or the answer would bring the actor its next message as a request
@@ -294,6 +296,15 @@ final class ActorSeat implements LocalActor.Seat {
                         || its.hasShortTurns(first.content().getClass())
                 ? Integer.MAX_VALUE
                 : 1;
+    }
+
+    /** See {@link Window#runAfterWaiting}. It is at most an even share of what waits. */
+    int runOfStarved() {
+        if (!seats.allowQuick || seats.areSpread || !replica.isPulling()) {
+            return 1;
+        }
+        int share = ongoing.waiting() / ongoing.replicas().replicas().size();
+        return Math.clamp(share, 1, replica.window().runAfterWaiting(seats.lockWaitNanos));
     }
 
     void leave(long now) {

@@ -287,14 +287,15 @@ final class MessageBacklog {
         Run run = attempt.call().run();
         boolean isHead = attempt == head();
         int most = running.longestRunAt(replica, now);
+        int ofStarved = seat == null || !isHead ? 1 : seat.runOfStarved();
         if (seat != null) {
-            most = alikeAtFront(
-                    run.first(), Math.min(most, seat.longestRunOf(run.first())), isHead && replica.isPulling());
+            most = Math.max(ofStarved, Math.min(most, seat.longestRunOf(run.first())));
+            most = alikeAtFront(run.first(), most, isHead && replica.isPulling());
         } else if (isHead) {
             most = Math.clamp(running.shareOf(replica, replica.reserved() - 1, ongoing.waiting()), 1, most);
         }
         List<RoutedMessage> offered = isHead
-                ? runFrom(run.first(), most, now)
+                ? runFrom(run.first(), most, ofStarved > 1 ? Long.MAX_VALUE : togetherNanos(run.first(), now))
                 : run.messages().subList(0, Math.min(most, attempt.call().size()));
         int size = offered.size() == 1 ? 1 : dispatcher.sender.pack(offered, replica.replica());
         if (isHead) {
@@ -347,8 +348,7 @@ final class MessageBacklog {
     }
 
     /** The message, and those at the front that may travel with it. They stay until they are taken. */
-    private List<RoutedMessage> runFrom(RoutedMessage first, int most, long now) {
-        long together = Math.max(TOGETHER_NANOS, (now - first.arrivedNanos) / WAIT_DIVISOR);
+    private List<RoutedMessage> runFrom(RoutedMessage first, int most, long together) {
         List<RoutedMessage> run = new ArrayList<>(Math.min(most, 1 + size()));
         run.add(first);
         for (RoutedMessage next : behindHead) {
@@ -358,6 +358,15 @@ final class MessageBacklog {
             run.add(next);
         }
         return run;
+    }
+
+    private List<RoutedMessage> nextRun(int most, long now) {
+        RoutedMessage first = poll();
+        return runFrom(first, most, togetherNanos(first, now));
+    }
+
+    private static long togetherNanos(RoutedMessage first, long now) {
+        return Math.max(TOGETHER_NANOS, (now - first.arrivedNanos) / WAIT_DIVISOR);
     }
 
     private List<RoutedMessage> take(List<RoutedMessage> run, int size) {
@@ -388,7 +397,7 @@ final class MessageBacklog {
 
     /** The next run of a backlog that is held and not empty. */
     List<RoutedMessage> front(int most, long now) {
-        List<RoutedMessage> run = runFrom(poll(), most, now);
+        List<RoutedMessage> run = nextRun(most, now);
         putBack(run.getFirst());
         return run;
     }
@@ -414,7 +423,7 @@ final class MessageBacklog {
     /** Fails the messages behind the head. */
     void failAll(RequestOutcome.Failure why, long now) {
         while (!behindHead.isEmpty()) {
-            List<RoutedMessage> run = runFrom(poll(), Window.LONGEST_RUN, now);
+            List<RoutedMessage> run = nextRun(Window.LONGEST_RUN, now);
             ongoing.failMessages(callOf(take(run, run.size())), why, false, now);
         }
     }

@@ -26,6 +26,8 @@ public final class Seats {
     /** The actor of the handle. */
     public interface Handle {
 
+        long nanoTime();
+
         /** Gives it an event at once. */
         void wake();
 
@@ -48,6 +50,8 @@ public final class Seats {
     /** While all actors rest, only the counts need a tick, and those can wait. */
     private static final Duration LATER = Duration.ofMillis(100);
 
+    private static final int WAITS_IN_MEAN = 16;
+
     final RequestDispatcher dispatcher;
     final MessageBacklog backlog;
     final Arrivals arrivals;
@@ -66,6 +70,9 @@ public final class Seats {
 
     /** Whether actors have {@code EvenShares}. */
     boolean areSpread;
+
+    /** For which an actor has lately waited to bring an answer, on average. */
+    long lockWaitNanos;
 
     boolean hasRemote;
     long sloNanos = Long.MAX_VALUE;
@@ -105,6 +112,10 @@ public final class Seats {
         if (wakesHandle && !isWoken.getAndSet(true)) {
             handle.wake();
         }
+    }
+
+    void waitedForLock(long nanos) {
+        lockWaitNanos += (nanos - lockWaitNanos) / WAITS_IN_MEAN;
     }
 
     boolean hasAnswers() {
