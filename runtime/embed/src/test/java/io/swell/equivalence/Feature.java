@@ -236,7 +236,7 @@ final class Feature {
             return false;
         }
         int lent = 0;
-        for (int sent = 0; sent < actors * MOST_WARM_UPS && lent < actors * 100; sent++) {
+        for (int sent = 0; sent < actors * MOST_WARM_UPS && lent < actors * 10; sent++) {
             CompletionStage<Object> thread = isTyped()
                     ? Patterns.askWithReplyTo(
                             caller.router, to -> new Ask(WARM_UP, Adapter.toTyped(to)), Trace.PATIENCE)
