@@ -40,6 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
     private final DeploymentId deployment;
     private final HandleLink link;
     private final Intake intake;
+    private final AtomicInteger open = new AtomicInteger();
     private final Class<Res> responseType;
     private final Duration defaultTimeout;
     private final List<CallInterceptor> interceptors;
@@ -351,9 +353,12 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
             return nested == null ? call : new HandleActor.Nested(call, nested);
         };
         SentCall sent;
+        // Many calls cost less if the handle's actor takes them together. A large request may take long to encode.
+        boolean isAlone = open.getAndIncrement() == 0 && !intake.hasMetLarge();
         try {
-            sent = new SentCall(deployment, link, message, options.isIdempotent, wait);
+            sent = new SentCall(deployment, link, message, options.isIdempotent, wait, isAlone);
         } catch (RuntimeException noSystem) {
+            open.decrementAndGet();
             release.run();
             throw noSystem;
         }
@@ -366,6 +371,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         step.endsWith(outcome, DeploymentHandle::problem);
         outcome.whenCompleteAsync(
                 (arrived, error) -> {
+                    open.decrementAndGet();
                     release.run();
                     step.context()
                             .thread()

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -65,16 +66,33 @@ public final class HandleThreads {
         return DefaultThreads.of(system);
     }
 
-    /** Tells a handle something. If that was idle, returns its turn, which the caller must run; that saves waking a thread. */
-    public static List<Runnable> tellAndKeepTurn(ActorRef<HandleCommand> handle, HandleCommand message) {
-        List<Runnable> turn = new ArrayList<>(1);
-        KEPT.set(turn);
+    /**
+     * Tells a handle something. If that was idle, this thread runs its turn, which saves waking another one. It runs no code of callers.
+     */
+    public static void tellAndRun(ActorRef<HandleCommand> handle, HandleCommand message) {
+        if (CURRENT.get() != null || Thread.currentThread().isInterrupted()) {
+            handle.tell(message);
+            return;
+        }
+        List<Runnable> mailboxes = new ArrayList<>(1);
+        KEPT.set(mailboxes);
         try {
             handle.tell(message);
         } finally {
             KEPT.set(null);
+            mailboxes.forEach(HandleThreads::runKeepingInterrupt);
         }
-        return turn;
+    }
+
+    /** Akka takes a thread's interrupt after each message, and throws it. */
+    private static void runKeepingInterrupt(Runnable mailbox) {
+        try {
+            Executors.callable(mailbox).call();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /** Runs a caller's code after the turn of the handle that this thread runs, or else on one of these threads. */
@@ -92,7 +110,7 @@ public final class HandleThreads {
         if (kept == null) {
             threads.execute(new MailboxRun(mailbox, threads));
         } else {
-            kept.add(new MailboxRun(mailbox, threads));
+            kept.add(mailbox);
         }
     }
 

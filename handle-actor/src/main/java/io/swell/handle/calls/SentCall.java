@@ -5,6 +5,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
 import io.swell.handle.actor.HandleLink;
+import io.swell.handle.actor.HandleThreads;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.Ticket;
@@ -46,14 +47,24 @@ public final class SentCall {
     private volatile boolean isCancelled;
     private volatile boolean hasBegun;
 
-    /** Sends the call. */
-    public SentCall(DeploymentId deployment, HandleLink link, Message message, boolean isIdempotent, Duration timeout) {
+    /**
+     * Sends the call.
+     *
+     * @param mayRunHandle whether this thread may do the work of the handle's actor for it
+     */
+    public SentCall(
+            DeploymentId deployment,
+            HandleLink link,
+            Message message,
+            boolean isIdempotent,
+            Duration timeout,
+            boolean mayRunHandle) {
         this.deployment = deployment;
         this.link = link;
         this.message = message;
         this.isIdempotent = isIdempotent;
         this.deadlineNanos = System.nanoTime() + timeout.toNanos();
-        send(timeout);
+        send(timeout, mayRunHandle);
     }
 
     /** Fails if the actor does not answer. */
@@ -69,7 +80,7 @@ public final class SentCall {
         }
     }
 
-    private void send(Duration timeout) {
+    private void send(Duration timeout, boolean mayRunHandle) {
         ActorSystem<?> system = link.system();
         if (link.isReplaced(system)) {
             sendInNextSystem();
@@ -80,7 +91,12 @@ public final class SentCall {
         Duration limit = timeout.plus(MARGIN);
         CompletableFuture<RequestOutcome> reply = new CompletableFuture<>();
         Cancellable timer = failIfSilent(actor, reply, limit, system);
-        actor.tell(message.create(timeout, ReplyRef.completing(reply, system), ticket));
+        HandleCommand call = message.create(timeout, ReplyRef.completing(reply, system), ticket);
+        if (mayRunHandle) {
+            HandleThreads.tellAndRun(actor, call);
+        } else {
+            actor.tell(call);
+        }
         cancelWith(() -> actor.tell(new HandleCommand.Cancel(ticket)));
         if (link.isReplaced(system)) { // the actor may stop before it reads the call, and the system's timers with it
             var _ = outcome.orTimeout(limit.toNanos(), TimeUnit.NANOSECONDS);
@@ -133,7 +149,7 @@ public final class SentCall {
                     deployment, "this node did not rejoin the cluster within the call's timeout", hasBegun));
         } else {
             try {
-                send(Duration.ofNanos(leftNanos));
+                send(Duration.ofNanos(leftNanos), false);
             } catch (RuntimeException noSystem) {
                 outcome.completeExceptionally(noSystem);
             }

@@ -94,6 +94,11 @@ public final class Intake {
         return release;
     }
 
+    /** Whether one of the latest messages was large. */
+    public boolean hasMetLarge() {
+        return measuresAll > 0;
+    }
+
     public RequestOutcome.Rejected refusal() {
         return WaitingMemory.refusal(deployment);
     }

@@ -71,8 +71,7 @@ public final class RouterGroup {
                 && message.own == null
                 && message.source.sendsAlone()
                 && traits.owner() == null) {
-            HandleThreads.tellAndKeepTurn(way.handle(), RouterHandle.Signal.MESSAGES_ARRIVED)
-                    .forEach(Runnable::run);
+            HandleThreads.tellAndRun(way.handle(), RouterHandle.Signal.MESSAGES_ARRIVED);
         } else if (added != Arrivals.Added.DONE) {
             follow(added, List.of(message), way);
         }
