@@ -66,9 +66,10 @@ public final class EvenShares {
      * To be called if no actor with a share has room. Returns whether the shares have grown.
      *
      * @param actors those that may be busy
-     * @param arrivedNanos of the first waiting message
+     * @param arrivedNanos of the first of the {@code waiting} messages
      */
-    synchronized boolean divide(RunningReplicas running, List<ReplicaLoad> actors, long arrivedNanos, long now) {
+    synchronized boolean divide(
+            RunningReplicas running, List<ReplicaLoad> actors, long arrivedNanos, int waiting, long now) {
         boolean awaitsPool = awaitsPool(running);
         int largest = awaitsPool ? ofMissing : 0;
         boolean awaitsStart = largest > 0;
@@ -81,7 +82,7 @@ public final class EvenShares {
             awaitsStart |= actor.share > 0 && !actor.window().isKnown();
         }
         int size = Math.max(actors.size(), awaitsPool ? running.limits().poolSize() : 1);
-        int lead = (int) Math.max(1, remembered(arrivedNanos) / LEAD_DIVISOR / size);
+        int lead = (int) Math.max(1, (remembered(arrivedNanos) + waiting) / LEAD_DIVISOR / size);
         long waited = hasNew ? 0 : Math.min(now - arrivedNanos, now - dividedNanos);
         if (largest >= lead && waited < (awaitsStart ? START_NANOS : BUSY_NANOS)) {
             dividedNanos = hasNew ? now : dividedNanos;

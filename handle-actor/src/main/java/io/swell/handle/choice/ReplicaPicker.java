@@ -184,7 +184,10 @@ public final class ReplicaPicker {
     private @Nullable ReplicaLoad reserveInShare() {
         Predicate<ReplicaLoad> takesIt = it -> it.share > 0 && !it.isSuspect() && !isAvoided(it) && fits(it);
         ReplicaLoad chosen = reserve(candidates, takesIt);
-        return chosen == null && running.history().shares().divide(running, candidates, call.arrivedNanos(), nowNanos)
+        return chosen == null
+                        && running.history()
+                                .shares()
+                                .divide(running, candidates, call.arrivedNanos(), waiting, nowNanos)
                 ? reserve(candidates, takesIt)
                 : chosen;
     }

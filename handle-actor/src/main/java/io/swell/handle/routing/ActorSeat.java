@@ -293,7 +293,7 @@ final class ActorSeat implements LocalActor.Seat {
         Taker its = taker;
         return its == null
                         || !replica.isPulling()
-                        || its.hasShortTurns(first.content().getClass())
+                        || its.hasShortTurns(first.content().getClass(), seats.areSpread)
                 ? Integer.MAX_VALUE
                 : 1;
     }

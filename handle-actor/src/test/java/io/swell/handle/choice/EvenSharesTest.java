@@ -87,6 +87,14 @@ class EvenSharesTest {
     }
 
     @Test
+    void aLargeBurstTravelsInRunsFromItsStart() {
+        PlayedRouter actors = actors(30, 30, Work.UNSEEN).send(30_000).pass(30 * SECOND);
+
+        assertThat(actors.sent).hasSizeLessThan(1_200);
+        assertThat(actors.counts()).allMatch(count -> count >= 930 && count <= 1_070);
+    }
+
+    @Test
     void thePoolIsReportedOnlyWhileMessagesCome() {
         PlayedRouter actors = actors(4, 4, Work.GUESSED);
         IntStream.range(0, 20).forEach(_ -> actors.send(1).pass(SECOND));

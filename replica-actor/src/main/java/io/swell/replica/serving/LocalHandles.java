@@ -83,8 +83,8 @@ final class LocalHandles implements LocalActor {
             }
 
             @Override
-            public boolean hasShortTurns(Class<?> message) {
-                return puller.hasShortTurns(message);
+            public boolean hasShortTurns(Class<?> message, boolean isSpread) {
+                return puller.hasShortTurns(message, isSpread);
             }
 
             @Override

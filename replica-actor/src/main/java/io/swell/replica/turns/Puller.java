@@ -149,9 +149,10 @@ public final class Puller {
         allowsQuick = allows;
     }
 
-    public boolean hasShortTurns(Class<?> message) {
+    /** See {@link LocalActor.Taker#hasShortTurns}. */
+    public boolean hasShortTurns(Class<?> message, boolean isSpread) {
         Trust trust = byClass.get(message);
-        return trust != null && trust.hasShortTurns();
+        return trust != null && (isSpread ? trust.points > 0 : trust.hasShortTurns());
     }
 
     /** See {@link LocalActor.Taker#takeQuickly}. */

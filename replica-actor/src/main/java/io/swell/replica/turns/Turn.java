@@ -49,10 +49,11 @@ final class Turn extends Visit implements Delivery.ReplyListener, ChildMarkers.T
     /** Such a reply is noted with the turn's end, which saves two locks and a clock read. */
     private boolean hasRepliedInTurn;
 
-    /** When it began to send its reply, and for how long; 0 if that is not timed. The thread that a reply wakes may take the actor's CPU. */
+    /** When it began to send its reply; 0 if that is not timed. */
     private long replyBeganNanos;
 
-    private long replyNanos;
+    /** The time that says nothing about the actor: for the lock, and for sending a reply, which wakes a thread that may take its CPU. */
+    private long excusedNanos;
 
     Turn(ActorInbox inbox, TurnTaker actor, Delivery delivery, int index, boolean isQuick) {
         this.inbox = inbox;
@@ -96,6 +97,7 @@ final class Turn extends Visit implements Delivery.ReplyListener, ChildMarkers.T
             inbox.turnBegins();
             beganNanos = System.nanoTime();
             noteBegin(own);
+            excusedNanos = System.nanoTime() - beganNanos;
         }
         receiving = Thread.currentThread();
         Throwable ofScope = receive(letter.message());
@@ -147,7 +149,7 @@ final class Turn extends Visit implements Delivery.ReplyListener, ChildMarkers.T
                     && hasEnded
                     && own.request == null
                     && its != null
-                    && its.goesUnnoted(type, beganNanos + replyNanos, nowNanos)) {
+                    && its.goesUnnoted(type, beganNanos + excusedNanos, nowNanos)) {
                 delivery = null;
                 isOver = true;
                 return nowNanos;
@@ -183,7 +185,7 @@ final class Turn extends Visit implements Delivery.ReplyListener, ChildMarkers.T
             }
         }
         if (its != null) {
-            its.turnTook(type, nowNanos - beganNanos - replyNanos, hasEndedInTurn, isOrdinary);
+            its.turnTook(type, nowNanos - beganNanos - excusedNanos, hasEndedInTurn, isOrdinary);
         }
         if (isOver) {
             ended();
@@ -249,7 +251,7 @@ final class Turn extends Visit implements Delivery.ReplyListener, ChildMarkers.T
     @Override
     public void accept(@Nullable Throwable error) {
         if (receiving == Thread.currentThread()) {
-            replyNanos += replyBeganNanos == 0 ? 0 : System.nanoTime() - replyBeganNanos;
+            excusedNanos += replyBeganNanos == 0 ? 0 : System.nanoTime() - replyBeganNanos;
             replyBeganNanos = 0;
             if (isQuick && error == null) {
                 hasRepliedInTurn = true;

@@ -66,8 +66,12 @@ public interface LocalActor {
         /** Has the actor call {@link Seat#next}. It needs no lock. */
         void wake();
 
-        /** Whether the turns for this class are so short that its requests should carry runs. */
-        boolean hasShortTurns(Class<?> message);
+        /**
+         * Whether the turns for this class are so short that its requests should carry runs.
+         *
+         * @param isSpread whether messages may wait behind each other anyway, so that one short turn is evidence enough
+         */
+        boolean hasShortTurns(Class<?> message, boolean isSpread);
 
         /** Whether its messages end with their turns, so that it comes for the next one as soon as it is free. */
         boolean endsInTurn();
