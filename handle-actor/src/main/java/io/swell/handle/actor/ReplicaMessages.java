@@ -62,7 +62,7 @@ final class ReplicaMessages implements ReplicaSender {
     private Routes routes = Routes.NOT_KNOWN_YET;
     private Map<ReplicaId, Taker> takers = Map.of();
 
-    /** Those that have yet to admit a request; null until there is a taker. */
+    /** The local actors that were offered a request, and have not admitted it yet. Null until a local actor has joined. */
     private volatile @Nullable Queue<Taker> withOffers;
 
     /** What {@link #pack} has made for the next request. */

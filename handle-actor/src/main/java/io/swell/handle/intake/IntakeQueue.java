@@ -40,6 +40,7 @@ public final class IntakeQueue implements MessageQueue {
             .findFirst()
             .orElse(null);
 
+    /** The messages that the actor gets each time that Akka asks for one. */
     private static final int BURST = 16;
 
     private final ActorCell cell;

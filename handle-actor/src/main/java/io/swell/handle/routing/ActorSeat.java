@@ -68,7 +68,7 @@ final class ActorSeat implements LocalActor.Seat {
     private long waitedNanos;
     private long busyNanos;
 
-    /** Ended messages of the present row. The JVM has one lock for the memory of all that wait. */
+    /** Ended quick messages whose memory is still counted. It is released for several at once, since that takes a lock of the whole JVM. */
     private final List<RoutedMessage> holdMemory = new ArrayList<>(0);
 
     private long askedInPeriod;

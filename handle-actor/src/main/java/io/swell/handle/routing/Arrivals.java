@@ -64,7 +64,7 @@ public final class Arrivals {
     private int quickSeats;
     private volatile long turnNanos;
 
-    /** If all of them take quick messages, the handle has nobody else for those that wait. */
+    /** The number of the deployment's replicas. If each one takes quick messages itself, waking the handle would speed up none. */
     private volatile int replicas;
 
     private int size;

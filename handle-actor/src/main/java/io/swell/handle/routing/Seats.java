@@ -31,7 +31,7 @@ public final class Seats {
         /** Gives it an event at once. */
         void wake();
 
-        /** Has it call {@link Seats#tick}. */
+        /** Sends the handle's actor a message, at which it calls {@link Seats#tick}. */
         void tick();
 
         /** Runs a short task on the thread of Akka's scheduler. */
@@ -71,7 +71,7 @@ public final class Seats {
     /** Whether actors have {@code EvenShares}. */
     boolean areSpread;
 
-    /** For which an actor has lately waited to bring an answer, on average. */
+    /** The mean time for which actors have lately waited for the handle's lock after a request. */
     long lockWaitNanos;
 
     boolean hasRemote;

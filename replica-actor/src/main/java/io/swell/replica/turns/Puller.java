@@ -106,10 +106,10 @@ public final class Puller {
 
     private static final int TURNS_IN_MEAN = 64;
 
-    /** Of the ordinary quick turns for one class, the {@code ReplicaState} learns of one in this time. A longer turn is not ordinary. */
+    /** The sampling interval: {@code ReplicaState} is told of one successful quick turn per class in this time, and of each longer turn. */
     private static final long SAMPLE_NANOS = 1_000_000;
 
-    /** After any other turn it learns of so many, which is more than it remembers. Failures would otherwise seem to come in a row. */
+    /** Sampling pauses for so many turns after one that has failed, stayed open or taken long. Rare failures would otherwise seem to come in a row. */
     private static final int NOTED_IN_A_ROW = 256;
 
     private final ActorInbox inbox;
