@@ -98,7 +98,7 @@ public final class RoutedMessage {
     }
 
     /** To be called before its handle has it. */
-    public RoutedMessage releasing(Runnable atItsEnd) {
+    public RoutedMessage releasing(@Nullable Runnable atItsEnd) {
         release = atItsEnd;
         return this;
     }

@@ -17,26 +17,14 @@ import akka.routing.Broadcast;
 import akka.routing.GetRoutees;
 import akka.routing.RouterEnvelope;
 import akka.routing.RouterManagementMesssage;
-import io.swell.handle.CallInterceptor;
-import io.swell.handle.RequestFailure;
 import io.swell.handle.RouterOptions;
 import io.swell.handle.actor.HandleActor;
-import io.swell.handle.actor.HandleThreads;
 import io.swell.handle.actor.RouterHandle;
-import io.swell.handle.calls.InterceptedCall;
 import io.swell.handle.intake.Intake;
 import io.swell.handle.intake.IntakeQueue;
-import io.swell.handle.queue.RoutedMessage;
 import io.swell.handle.queue.WaitingMemory;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.RequestOutcome;
-import io.swell.shared.protocol.RequestOutcome.Failure;
-import io.swell.shared.text.Failures;
-import io.swell.shared.trace.CallContext;
-import io.swell.shared.trace.Interceptors;
-import io.swell.shared.trace.Tracing;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -45,19 +33,14 @@ import org.jspecify.annotations.Nullable;
  * The actor that takes the place of a group router. It passes each message on to the {@link HandleActor} of its group. That is no child: like
  * a group router's, the messages must still arrive if this actor stops right after them.
  */
-public final class SpawnedRouter extends RoutedMessage.Source {
+public final class SpawnedRouter extends MessageSource {
 
     private enum Finished implements DeadLetterSuppression {
         INSTANCE
     }
 
-    private static final Tracing TRACING = Tracing.ofProcess();
-
-    private final ActorSystem<?> system;
-    private final ActorRef<?> self;
     private final akka.actor.ActorRef deadLetters;
-    private final RouterGroup group;
-    private final List<CallInterceptor> interceptors;
+
     private final Predicate<Object> isStopMessage;
 
     private boolean isFinishing;
@@ -71,12 +54,9 @@ public final class SpawnedRouter extends RoutedMessage.Source {
     }
 
     private SpawnedRouter(ActorSystem<?> system, ActorRef<?> self, RouterGroup group, Predicate<Object> isStopMessage) {
+        super(system, self, group);
         this.isStopMessage = isStopMessage;
-        this.system = system;
-        this.self = self;
         this.deadLetters = system.classicSystem().deadLetters();
-        this.group = group;
-        this.interceptors = Interceptors.get(system).of(CallInterceptor.class);
     }
 
     /** It can be spawned any number of times. */
@@ -134,9 +114,10 @@ public final class SpawnedRouter extends RoutedMessage.Source {
         });
     }
 
-    private RoutedMessage routed(Object message, @Nullable Object sender, RoutedMessage.@Nullable Own own) {
-        RoutedMessage routed = new RoutedMessage(message, sender, this, own);
-        return mailbox == null ? routed : routed.releasing(mailbox.takeRoom());
+    @Override
+    @Nullable
+    Runnable atItsEnd() {
+        return mailbox == null ? null : mailbox.takeRoom();
     }
 
     private void onMessage(Object message, akka.actor.ActorRef from) {
@@ -198,46 +179,8 @@ public final class SpawnedRouter extends RoutedMessage.Source {
     void route(Object message, @Nullable Object sender, boolean isBroadcast) {
         if (isFinishing) {
             refuse(message, sender, "its router was told to stop before it");
-        } else if (!interceptors.isEmpty()) {
-            intercept(message, sender, isBroadcast);
-        } else if (isBroadcast || TRACING.isOn()) {
-            var _ = send(message, sender, isBroadcast, CallContext.random());
         } else {
-            group.send(routed(message, sender, null));
-        }
-    }
-
-    private void intercept(Object message, @Nullable Object sender, boolean isBroadcast) {
-        InterceptedCall call = InterceptedCall.run(interceptors, group.traits.deployment(), CallContext.random());
-        call.refusal()
-                .ifPresent(refusal -> group.giveUp(
-                        message, sender, self, system, "an interceptor has refused it: " + Failures.message(refusal)));
-        var _ = call.send(changed -> send(message, sender, isBroadcast, changed)
-                .thenApplyAsync(
-                        outcome -> {
-                            if (outcome instanceof Failure failure) {
-                                throw new RequestFailure(failure, changed.requestId());
-                            }
-                            return outcome;
-                        },
-                        HandleThreads.threadsOf(system)));
-    }
-
-    private CompletableFuture<RequestOutcome> send(
-            Object message, @Nullable Object sender, boolean isBroadcast, CallContext context) {
-        Tracing.Step step = TRACING.call(group.traits.deployment(), context);
-        CompletableFuture<RequestOutcome> ended = new CompletableFuture<>();
-        step.endsWith(ended, outcome -> outcome instanceof Failure failure ? failure.message() : null);
-        group.send(routed(message, sender, new RoutedMessage.Own(step.context(), ended::complete, isBroadcast)));
-        return ended;
-    }
-
-    @Override
-    public void failed(RoutedMessage message, Failure why) {
-        if (RouterGroup.isGivenUp(message, why)) {
-            message.ownContext()
-                    .thread()
-                    .run(() -> group.giveUp(message.content(), message.sender(), self, system, why.message()));
+            send(message, sender, isBroadcast);
         }
     }
 }
