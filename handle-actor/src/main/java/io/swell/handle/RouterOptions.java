@@ -3,13 +3,14 @@ package io.swell.handle;
 import akka.actor.typed.receptionist.ServiceKey;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Options of {@code Swell.router}. Immutable. */
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
 public final class RouterOptions {
 
-    private static final RouterOptions DEFAULTS = new RouterOptions(null, null);
+    private static final RouterOptions DEFAULTS = new RouterOptions(null, null, null);
 
     /**
      * Null for none.
@@ -25,7 +26,20 @@ public final class RouterOptions {
      */
     public final @Nullable ServiceKey<?> key;
 
-    private RouterOptions(@Nullable Duration timeout, @Nullable ServiceKey<?> key) {
+    /**
+     * Null for none.
+     *
+     * @hidden
+     */
+    public final @Nullable Function<Object, ?> orderKey;
+
+    private RouterOptions(
+            @Nullable Duration timeout, @Nullable ServiceKey<?> key, @Nullable Function<Object, ?> orderKey) {
+        if (key != null && orderKey != null) {
+            throw new IllegalArgumentException(
+                    "a router cannot have both a service key and an order key, since it does not see when a message ends outside of Swell");
+        }
+        this.orderKey = orderKey;
         this.timeout = timeout;
         this.key = key;
     }
@@ -45,7 +59,7 @@ public final class RouterOptions {
         if (longestWait.isNegative() || longestWait.isZero()) {
             throw new IllegalArgumentException("timeout must be positive, was: " + longestWait);
         }
-        return new RouterOptions(longestWait, key);
+        return new RouterOptions(longestWait, key, orderKey);
     }
 
     /**
@@ -53,6 +67,22 @@ public final class RouterOptions {
      * free replica, up to the share that a group router gives them.
      */
     public RouterOptions withServiceKey(ServiceKey<?> ofRoutees) {
-        return new RouterOptions(timeout, Objects.requireNonNull(ofRoutees, "the key must not be null"));
+        return new RouterOptions(timeout, Objects.requireNonNull(ofRoutees, "the key must not be null"), orderKey);
+    }
+
+    /**
+     * Keeps the order of the messages with equal keys: each begins when the one before it has ended, on any free actor. Call it once for
+     * each class of message that has keys. Other messages, and those whose key is null, wait for none.
+     */
+    public <M> RouterOptions withOrderKey(Class<M> messageType, Function<? super M, ?> keyOfMessage) {
+        Objects.requireNonNull(messageType, "the class must not be null");
+        Objects.requireNonNull(keyOfMessage, "the function must not be null");
+        Function<Object, ?> ofOthers = orderKey == null ? _ -> null : orderKey;
+        return new RouterOptions(
+                timeout,
+                key,
+                message -> messageType.isInstance(message)
+                        ? keyOfMessage.apply(messageType.cast(message))
+                        : ofOthers.apply(message));
     }
 }

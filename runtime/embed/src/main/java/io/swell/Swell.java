@@ -337,17 +337,42 @@ public final class Swell implements Extension, AutoCloseable {
      */
     public static <M> PoolRouter<M> pool(String deployment, int size, Behavior<M> actor) {
         return new TypedPool<>(
-                new DeploymentId(deployment), size, Objects.requireNonNull(actor, "the behavior must not be null"));
+                new DeploymentId(deployment),
+                size,
+                Objects.requireNonNull(actor, "the behavior must not be null"),
+                null);
     }
 
-    /** The same in place of {@code new RoundRobinPool(size).props(actor)}. */
+    /**
+     * The same with an order by key: a message begins when the one before it with an equal key has ended, on any free actor. One whose key is
+     * null waits for none. Without a cluster, this is Akka's pool with consistent hashing.
+     */
+    public static <M> PoolRouter<M> pool(
+            String deployment, int size, Behavior<M> actor, Function<? super M, ?> orderKey) {
+        return new TypedPool<>(
+                new DeploymentId(deployment),
+                size,
+                Objects.requireNonNull(actor, "the behavior must not be null"),
+                Objects.requireNonNull(orderKey, "the function must not be null"));
+    }
+
+    /** A pool in place of {@code new RoundRobinPool(size).props(actor)}. */
     public static Props pool(String deployment, int size, Props actor) {
         return pool(deployment, new RoundRobinPool(size), actor);
     }
 
     /** The same in place of {@code replaced.props(actor)}, for a pool with a supervisor strategy or other options. */
     public static Props pool(String deployment, Pool replaced, Props actor) {
-        return new SwellPool(new DeploymentId(deployment), replaced).props(actor);
+        return new SwellPool(new DeploymentId(deployment), replaced, null).props(actor);
+    }
+
+    /** The same with an order by key. The function returns null for a message without a key. */
+    public static Props pool(String deployment, Pool replaced, Props actor, Function<Object, ?> orderKey) {
+        return new SwellPool(
+                        new DeploymentId(deployment),
+                        replaced,
+                        Objects.requireNonNull(orderKey, "the function must not be null"))
+                .props(actor);
     }
 
     /**
@@ -361,7 +386,7 @@ public final class Swell implements Extension, AutoCloseable {
         return router(deployment, messageType, RouterOptions.defaults());
     }
 
-    /** The same with a timeout, or with the key of a group router's routees. */
+    /** The same with a timeout, an order by key, or the key of a group router's routees. */
     public <M> Behavior<M> router(String deployment, Class<M> messageType, RouterOptions options) {
         DeploymentId checked = new DeploymentId(deployment);
         Objects.requireNonNull(options, "the options must not be null");

@@ -147,7 +147,9 @@ final class BacklogTransfer {
 
     boolean isUnderWay() {
         return !hasNoTaker
-                && (backlog.size() > 0 || (taker != null && taker.link().hasOpen()));
+                && (backlog.size() > 0
+                        || backlog.hasMoreBehindKeys()
+                        || (taker != null && taker.link().hasOpen()));
     }
 
     boolean hasTaker() {
@@ -245,8 +247,7 @@ final class BacklogTransfer {
                 0,
                 ofCall,
                 CallChain.NONE,
-                Optional.of(new OutgoingRun(messages.run().messages())
-                        .routed(0, false, offered.get(0).isBroadcast())));
+                Optional.of(new OutgoingRun(messages.run().messages()).forTaker()));
         if (messages.run().messages().stream().anyMatch(BacklogTransfer::mayGetReplyHere)) {
             lastWithReplyId = formerPieces + request.requestId();
         }

@@ -334,7 +334,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         dispatcher.askForReplicasIfShort(now).ifPresent(due -> timer.fireBy(due, now));
         if (waitsInVain) {
             failWaiting(LEAVING, now);
-        } else if (ongoing.hasWaiting()) {
+        } else if (ongoing.hasUnsent()) {
             ongoing.whyNotRunning().ifPresent(why -> failWaiting(why, now));
         }
         dispatcher.nextDue().ifPresent(due -> timer.fireBy(due, now));

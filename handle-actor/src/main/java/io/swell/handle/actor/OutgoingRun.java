@@ -2,6 +2,7 @@ package io.swell.handle.actor;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Adapter;
+import io.swell.handle.queue.MessageKeys;
 import io.swell.handle.queue.RoutedMessage;
 import io.swell.shared.protocol.ReplicaCommand.Routed;
 import io.swell.shared.protocol.runs.MessageRun;
@@ -30,5 +31,12 @@ record OutgoingRun(List<RoutedMessage> messages) implements MessageRun {
     /** Several messages have their senders in the payload. */
     Routed routed(long afterId, boolean isForced, boolean isBroadcast) {
         return new Routed(afterId, isForced, Optional.ofNullable(size() == 1 ? sender(0) : null), size(), isBroadcast);
+    }
+
+    /** Another node's queue needs the keys too. */
+    Routed forTaker() {
+        List<Long> keys = messages.stream().map(RoutedMessage::key).toList();
+        return routed(0, false, messages.getFirst().isBroadcast())
+                .withKeys(keys.stream().allMatch(key -> key == MessageKeys.NONE) ? List.of() : keys);
     }
 }

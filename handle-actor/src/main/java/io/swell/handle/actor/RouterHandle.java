@@ -211,7 +211,7 @@ public final class RouterHandle {
     private void onCaughtUp(HandleActor.HandOver order) {
         catchingUp--;
         awaitingHandOver.add(order.replyTo());
-        if (order.patience().isZero() || !ongoing.hasWaiting()) {
+        if (order.patience().isZero() || !ongoing.hasUnsent()) {
             isHandingOver = true;
         } else {
             context.scheduleOnce(order.patience(), context.getSelf(), Signal.PATIENCE_IS_OVER);
@@ -241,11 +241,11 @@ public final class RouterHandle {
     /** To be called after each message of the handle. */
     void advance(long now) {
         HandleActor.PassOnBacklog order = passingOn;
-        if (order != null && ongoing.longestWaitNanos(now) > BACKLOG_NANOS) {
+        if (order != null && routing.longestWaitNanos(now) > BACKLOG_NANOS) {
             isHandingOver |= order.orToMailboxes();
             transfer = transfer == null ? newTransfer(now) : transfer;
         }
-        if (isHandingOver && ongoing.hasWaiting() && !routing.isHandingOver()) {
+        if (isHandingOver && ongoing.hasUnsent() && !routing.isHandingOver()) {
             transfer = transfer == null || transfer.hasFoundNoTaker() ? newTransfer(now) : transfer;
             routing.handOver();
         } else if (transfer != null && transfer.hasTaker()) {
@@ -255,7 +255,7 @@ public final class RouterHandle {
         if (transfer != null) {
             transfer.advance(now);
         }
-        isHandingOver |= !awaitingHandOver.isEmpty() && !ongoing.hasWaiting();
+        isHandingOver |= !awaitingHandOver.isEmpty() && !ongoing.hasUnsent();
         if ((transfer != null && transfer.isUnderWay()) || (isHandingOver && routing.canHandOverMore())) {
             tryAgainSoon();
         } else if (isHandingOver) {

@@ -7,6 +7,7 @@ import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.serialization.SerializationExtension;
+import io.swell.handle.queue.MessageKeys;
 import io.swell.handle.queue.RoutedMessage;
 import io.swell.shared.protocol.PackedCalls;
 import io.swell.shared.protocol.ReplicaCommand;
@@ -110,15 +111,20 @@ final class BacklogTaker {
             RoutedMessage.Own own = piece.callId().isEmpty() && !routed.broadcast()
                     ? null
                     : new RoutedMessage.Own(piece.context(), outcome -> {}, routed.broadcast());
-            return List.of(message(piece.request(), routed.sender().orElse(null), own));
+            return List.of(message(piece.request(), routed.sender().orElse(null), own, keyOf(routed, 0)));
         }
         PackedRun run = (PackedRun) piece.request().decode(SerializationExtension.get(system));
         return IntStream.range(0, run.size())
-                .mapToObj(index -> message(run.encoded(index), run.sender(index), null))
+                .mapToObj(index -> message(run.encoded(index), run.sender(index), null, keyOf(routed, index)))
                 .toList();
     }
 
-    private RoutedMessage message(Payload encoded, @Nullable ActorRef<Object> sender, RoutedMessage.@Nullable Own own) {
-        return new RoutedMessage(encoded, sender == null ? null : Adapter.toClassic(sender), source, own);
+    private RoutedMessage message(
+            Payload encoded, @Nullable ActorRef<Object> sender, RoutedMessage.@Nullable Own own, long key) {
+        return RoutedMessage.of(encoded, sender == null ? null : Adapter.toClassic(sender), source, own, key);
+    }
+
+    private static long keyOf(Routed piece, int index) {
+        return piece.keys().isEmpty() ? MessageKeys.NONE : piece.keys().get(index);
     }
 }

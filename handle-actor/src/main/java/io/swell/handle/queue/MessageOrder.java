@@ -78,7 +78,7 @@ public final class MessageOrder {
         /** Its actor has taken a message that has no attempt. */
         public void took(RoutedMessage message) {
             ended = Math.max(ended, message.number);
-            message.source.latestSent = Math.max(message.source.latestSent, message.number);
+            message.sent();
         }
 
         boolean awaitsRefusals() {

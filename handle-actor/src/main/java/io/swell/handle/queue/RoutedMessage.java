@@ -10,18 +10,24 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** What was told to a router. A million may wait, so it has few fields. Once its handle has it, the handle's lock guards it. */
-public final class RoutedMessage {
+public sealed class RoutedMessage {
 
     /** A router, as its handle sees it. */
     public abstract static class Source {
         /** Its messages in the {@code MessageBacklog}. */
         public int waiting;
 
+        /** Its messages in the {@link KeyLines}. */
+        public int behindKeys;
+
         /** Its {@code StayingMessages} that wait. */
         public int staying;
 
         /** The number of its latest message that has gone to a replica. */
         long latestSent;
+
+        /** The same for its broadcasts. */
+        long latestBroadcast;
 
         /** Its messages that have reached the handle and not ended. */
         public int open;
@@ -64,6 +70,20 @@ public final class RoutedMessage {
     /** The replica that sends it, and the place of the message in a chain of calls. */
     public record Nesting(NestedCall call, CallChain chain) {}
 
+    private static final class Keyed extends RoutedMessage {
+        private final long key;
+
+        Keyed(Object content, @Nullable Object sender, Source source, @Nullable Own own, long key) {
+            super(content, sender, source, own);
+            this.key = key;
+        }
+
+        @Override
+        public long key() {
+            return key;
+        }
+    }
+
     private final Object content;
     private final @Nullable Object sender;
     public final Source source;
@@ -95,6 +115,23 @@ public final class RoutedMessage {
         this.sender = sender;
         this.source = source;
         this.own = own;
+    }
+
+    /** The same with one of the {@link MessageKeys}. */
+    public static RoutedMessage of(
+            Object content, @Nullable Object sender, Source source, @Nullable Own own, long key) {
+        return key == MessageKeys.NONE
+                ? new RoutedMessage(content, sender, source, own)
+                : new Keyed(content, sender, source, own, key);
+    }
+
+    public long key() {
+        return MessageKeys.NONE;
+    }
+
+    /** Whether it begins only when the message before it with the same key has ended. */
+    public final boolean hasOrderKey() {
+        return MessageKeys.isForOrder(key());
     }
 
     /** To be called before its handle has it. */
@@ -139,9 +176,22 @@ public final class RoutedMessage {
         return copy;
     }
 
-    /** Whether a later message of its router has gone to any replica. */
+    /** Whether a message of its router that must not arrive before it has gone to any replica. */
     public boolean isOvertaken() {
-        return source.latestSent > number;
+        return latestFollower() > number;
+    }
+
+    /** The number of the latest such message. With a key, those of its own wait for it, and only a broadcast must not pass it. */
+    long latestFollower() {
+        return hasOrderKey() ? source.latestBroadcast : source.latestSent;
+    }
+
+    /** It has gone to a replica. */
+    void sent() {
+        source.latestSent = Math.max(source.latestSent, number);
+        if (isBroadcast()) {
+            source.latestBroadcast = Math.max(source.latestBroadcast, number);
+        }
     }
 
     public CallChain chain() {
@@ -150,7 +200,11 @@ public final class RoutedMessage {
 
     /** Whether one request, and one entry in the books, can stand for both. */
     public boolean isLike(RoutedMessage other) {
-        return own == null && other.own == null && isAwaited() == other.isAwaited() && chain().equals(other.chain());
+        return own == null
+                && other.own == null
+                && hasOrderKey() == other.hasOrderKey()
+                && isAwaited() == other.isAwaited()
+                && chain().equals(other.chain());
     }
 
     private boolean isAwaited() {

@@ -1,20 +1,19 @@
 package io.swell.handle.queue;
 
-import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.RequestOutcome;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The messages that one {@link Call} carries: at least one, in order. Their list is replaced and never changed, since a replica may read it. */
 public final class Run {
 
-    private final WaitingMemory memory;
-    private final DeploymentId deployment;
+    private final Consumer<List<RoutedMessage>> atEnd;
     private List<RoutedMessage> messages;
 
-    public Run(List<RoutedMessage> messages, WaitingMemory memory, DeploymentId deployment) {
+    /** @param atEnd gets the messages that are about to end */
+    public Run(List<RoutedMessage> messages, Consumer<List<RoutedMessage>> atEnd) {
         this.messages = messages;
-        this.memory = memory;
-        this.deployment = deployment;
+        this.atEnd = atEnd;
     }
 
     public List<RoutedMessage> messages() {
@@ -30,23 +29,23 @@ public final class Run {
     }
 
     Run part(List<RoutedMessage> some) {
-        return new Run(some, memory, deployment);
+        return new Run(some, atEnd);
     }
 
     void sent() {
         for (RoutedMessage message : messages) {
-            message.source.latestSent = Math.max(message.source.latestSent, message.number);
+            message.sent();
         }
     }
 
-    /** Whether a later message of one of its routers has gone to any replica. */
+    /** See {@link RoutedMessage#isOvertaken}. */
     boolean isOvertaken() {
         long last = messages.getLast().number;
-        return messages.stream().anyMatch(message -> message.source.latestSent > last);
+        return messages.stream().anyMatch(message -> message.latestFollower() > last);
     }
 
     void end(RequestOutcome outcome) {
-        memory.release(deployment, messages);
+        atEnd.accept(messages);
         for (RoutedMessage message : messages) {
             message.end(outcome);
         }

@@ -38,6 +38,9 @@ public final class WaitingMemory {
     /** A {@link RoutedMessage} and its place in the backlog. With a context of its own, it counts as half a call. */
     private static final long BYTES_PER_MESSAGE = 64;
 
+    /** A message's place in the {@link KeyLines}. */
+    private static final long BYTES_PER_KEY = 80;
+
     /** The headers of two strings and their arrays, and their places in the map of the baggage. */
     private static final long BYTES_PER_ENTRY = 96;
 
@@ -110,7 +113,10 @@ public final class WaitingMemory {
 
         Size size = sizeOf(message.content(), message.ownContext().baggage());
         int ownBytes = (int) Math.min(
-                Integer.MAX_VALUE, (message.own == null ? BYTES_PER_MESSAGE : BYTES_PER_CALL / 2) + size.bytes());
+                Integer.MAX_VALUE,
+                (message.own == null ? BYTES_PER_MESSAGE : BYTES_PER_CALL / 2)
+                        + (message.hasOrderKey() ? BYTES_PER_KEY : 0)
+                        + size.bytes());
         if (!hold(new Account(deployment, NORMAL), ownBytes, size)) {
             return false;
         }

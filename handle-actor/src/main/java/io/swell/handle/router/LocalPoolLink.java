@@ -17,6 +17,7 @@ import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.trace.NestedCalls;
 import java.time.temporal.ChronoUnit;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A local pool's way to its own {@code HandleActor}, which queues its messages and gives each to a free actor. Thread-safe. */
 public final class LocalPoolLink {
@@ -29,12 +30,14 @@ public final class LocalPoolLink {
 
     /**
      * @param limits until the controller has sent any
+     * @param orderKey null unless the program has asked for an order by key
      * @param newHandle spawns what {@code HandleActor.createForPool} returns
      */
     public LocalPoolLink(
             akka.actor.ActorContext context,
             DeploymentId deployment,
             RoutingLimits limits,
+            @Nullable Function<Object, ?> orderKey,
             LocalPoolListener listener,
             LastingNode node,
             Function<DeploymentId, ActorRef<HandleCommand>> newHandle) {
@@ -47,7 +50,7 @@ public final class LocalPoolLink {
                         NestedCalls.of(node.system()).registerHandle(pool)),
                 node,
                 newHandle);
-        this.router = new SpawnedRouter(node.system(), pool, group);
+        this.router = new SpawnedRouter(node.system(), pool, group, orderKey);
         this.handle = group.link.actor();
         handle.tell(new LocalPoolHandle.Open(limits, listener));
         group.keepOrderWithHandle();

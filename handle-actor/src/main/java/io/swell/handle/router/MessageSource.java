@@ -40,24 +40,25 @@ abstract class MessageSource extends RoutedMessage.Source {
     /** What must run at the end of the message that is being sent; null for nothing. */
     abstract @Nullable Runnable atItsEnd();
 
-    final void send(Object message, @Nullable Object sender, boolean isBroadcast) {
+    /** @param key one of the {@code MessageKeys} */
+    final void send(Object message, @Nullable Object sender, boolean isBroadcast, long key) {
         if (!interceptors.isEmpty()) {
-            intercept(message, sender, isBroadcast);
+            intercept(message, sender, isBroadcast, key);
         } else if (isBroadcast || TRACING.isOn()) {
-            var _ = sendAlone(message, sender, isBroadcast, CallContext.random());
+            var _ = sendAlone(message, sender, isBroadcast, key, CallContext.random());
         } else {
-            group.send(routed(message, sender, null));
+            group.send(routed(message, sender, null, key));
         }
     }
 
-    private RoutedMessage routed(Object message, @Nullable Object sender, RoutedMessage.@Nullable Own own) {
-        return new RoutedMessage(message, sender, this, own).releasing(atItsEnd());
+    private RoutedMessage routed(Object message, @Nullable Object sender, RoutedMessage.@Nullable Own own, long key) {
+        return RoutedMessage.of(message, sender, this, own, key).releasing(atItsEnd());
     }
 
-    private void intercept(Object message, @Nullable Object sender, boolean isBroadcast) {
+    private void intercept(Object message, @Nullable Object sender, boolean isBroadcast, long key) {
         InterceptedCall call = InterceptedCall.run(interceptors, group.traits.deployment(), CallContext.random());
         call.refusal().ifPresent(refusal -> refused(message, sender, refusal));
-        var _ = call.send(changed -> sendAlone(message, sender, isBroadcast, changed)
+        var _ = call.send(changed -> sendAlone(message, sender, isBroadcast, key, changed)
                 .thenApplyAsync(
                         outcome -> {
                             if (outcome instanceof Failure failure) {
@@ -74,11 +75,11 @@ abstract class MessageSource extends RoutedMessage.Source {
     }
 
     private CompletableFuture<RequestOutcome> sendAlone(
-            Object message, @Nullable Object sender, boolean isBroadcast, CallContext context) {
+            Object message, @Nullable Object sender, boolean isBroadcast, long key, CallContext context) {
         Tracing.Step step = TRACING.call(group.traits.deployment(), context);
         CompletableFuture<RequestOutcome> ended = new CompletableFuture<>();
         step.endsWith(ended, outcome -> outcome instanceof Failure failure ? failure.message() : null);
-        group.send(routed(message, sender, new RoutedMessage.Own(step.context(), ended::complete, isBroadcast)));
+        group.send(routed(message, sender, new RoutedMessage.Own(step.context(), ended::complete, isBroadcast), key));
         return ended;
     }
 

@@ -22,6 +22,7 @@ import io.swell.handle.actor.HandleActor;
 import io.swell.handle.actor.RouterHandle;
 import io.swell.handle.intake.Intake;
 import io.swell.handle.intake.IntakeQueue;
+import io.swell.handle.queue.MessageKeys;
 import io.swell.handle.queue.WaitingMemory;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.RequestOutcome;
@@ -43,18 +44,27 @@ public final class SpawnedRouter extends MessageSource {
 
     private final Predicate<Object> isStopMessage;
 
+    /** Null unless the program has asked for an order by key. */
+    private final @Nullable Function<Object, ?> orderKey;
+
     private boolean isFinishing;
 
     /** Null if the program has chosen the mailbox. */
     private @Nullable IntakeQueue mailbox;
 
     /** For a local pool, which opens envelopes itself. */
-    SpawnedRouter(ActorSystem<?> system, ActorRef<?> self, RouterGroup group) {
-        this(system, self, group, _ -> false);
+    SpawnedRouter(ActorSystem<?> system, ActorRef<?> self, RouterGroup group, @Nullable Function<Object, ?> orderKey) {
+        this(system, self, group, orderKey, _ -> false);
     }
 
-    private SpawnedRouter(ActorSystem<?> system, ActorRef<?> self, RouterGroup group, Predicate<Object> isStopMessage) {
+    private SpawnedRouter(
+            ActorSystem<?> system,
+            ActorRef<?> self,
+            RouterGroup group,
+            @Nullable Function<Object, ?> orderKey,
+            Predicate<Object> isStopMessage) {
         super(system, self, group);
+        this.orderKey = orderKey;
         this.isStopMessage = isStopMessage;
         this.deadLetters = system.classicSystem().deadLetters();
     }
@@ -67,6 +77,7 @@ public final class SpawnedRouter extends MessageSource {
                     context.getSystem(),
                     context.getSelf(),
                     groups.join(context.getSelf(), deployment, options),
+                    options.orderKey,
                     isStopMessage);
             router.guard(Adapter.toClassic(context), Intake::ofHandles);
             return Behaviors.receive(
@@ -179,8 +190,15 @@ public final class SpawnedRouter extends MessageSource {
     void route(Object message, @Nullable Object sender, boolean isBroadcast) {
         if (isFinishing) {
             refuse(message, sender, "its router was told to stop before it");
-        } else {
-            send(message, sender, isBroadcast);
+            return;
         }
+        long key;
+        try {
+            key = orderKey == null || isBroadcast ? MessageKeys.NONE : MessageKeys.forOrder(orderKey.apply(message));
+        } catch (RuntimeException e) {
+            refuse(message, sender, "the function for its key has thrown " + e);
+            return;
+        }
+        send(message, sender, isBroadcast, key);
     }
 }

@@ -139,7 +139,10 @@ final class ActorSeat implements LocalActor.Seat {
             if (!rests && wish != Wish.NOTHING) {
                 seats.arrivals.setBusy(this, false);
             }
-            if (hadAnswers || (!rests && wish != Wish.NOTHING) || dispatcher.hasOthersInLine()) {
+            if (hadAnswers
+                    || (!rests && wish != Wish.NOTHING)
+                    || backlog.hasUnlocked()
+                    || dispatcher.hasOthersInLine()) {
                 seats.handle.catchUp(now);
             }
             return false;
@@ -158,13 +161,16 @@ final class ActorSeat implements LocalActor.Seat {
     }
 
     private @Nullable RoutedMessage oldestOrRest(long now) {
-        RoutedMessage first = backlog.oldest();
-        Arrivals.Batch batch = first == null && seats.acceptArrivals ? seats.arrivals.pollOrRest(this) : null;
-        if (batch == null) {
-            return first;
+        RoutedMessage first = backlog.oldest(now);
+        while (first == null && seats.acceptArrivals) { // all of a batch may have to wait for their keys
+            Arrivals.Batch batch = seats.arrivals.pollOrRest(this);
+            if (batch == null) {
+                break;
+            }
+            backlog.add(batch.messages, batch.nested, batch.arrivedBy(now), now);
+            first = backlog.oldest(now);
         }
-        backlog.add(batch.messages, batch.nested, batch.arrivedBy(now), now);
-        return backlog.oldest();
+        return first;
     }
 
     private boolean takeQuickly(RoutedMessage first, Taker its, long now) {
@@ -225,6 +231,7 @@ final class ActorSeat implements LocalActor.Seat {
         if (message.holdsMemory()) {
             holdMemory.add(message);
         }
+        backlog.leaves(message);
         message.end(HANDLED);
         seats.planTick();
     }

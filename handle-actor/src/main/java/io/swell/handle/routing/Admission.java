@@ -46,6 +46,9 @@ final class Admission {
      */
     static @Nullable Rejected refusalOf(
             RoutedMessage message, int ahead, OngoingRequests ongoing, WaitingMemory memory, long nowNanos) {
+        if (message.holdsMemory()) { // it has been admitted before
+            return null;
+        }
         // Messages come in bursts that the provisional limit would cut.
         int max = ongoing.replicas().version() == 0
                 ? -1

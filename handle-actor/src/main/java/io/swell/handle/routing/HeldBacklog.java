@@ -24,9 +24,14 @@ public final class HeldBacklog {
         return backlog.size();
     }
 
+    /** Whether more than {@link #size} wait, for earlier messages with their keys. */
+    public boolean hasMoreBehindKeys() {
+        return backlog.behindKeys() > 0;
+    }
+
     /** Whether all earlier messages have ended. */
     public boolean isAllThatIsOpen() {
-        return ongoing.unanswered() == size();
+        return ongoing.unanswered() == size() + backlog.behindKeys();
     }
 
     /** It goes to replicas after all. No other node may still have earlier messages waiting. */

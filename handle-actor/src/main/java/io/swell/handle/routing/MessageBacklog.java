@@ -4,7 +4,9 @@ import io.swell.handle.choice.RunningReplicas;
 import io.swell.handle.queue.Attempt;
 import io.swell.handle.queue.Call;
 import io.swell.handle.queue.CallQueue;
+import io.swell.handle.queue.KeyLines;
 import io.swell.handle.queue.MessageOrder;
+import io.swell.handle.queue.ReadyMessages;
 import io.swell.handle.queue.RoutedMessage;
 import io.swell.handle.queue.Run;
 import io.swell.handle.replicas.ReplicaLoad;
@@ -16,10 +18,8 @@ import io.swell.shared.protocol.RequestOutcome.NotRunning;
 import io.swell.shared.protocol.RequestOutcome.Rejected;
 import io.swell.shared.trace.CallContext;
 import io.swell.shared.trace.NestedCall;
-import java.util.ArrayDeque;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The messages of a handle's routers that have never been sent, in order of arrival. Only the oldest, the <i>head</i>, is a {@link Call} in
- * the handle's queue. When it gets a replica, those behind it join its run.
+ * the handle's queue. When it gets a replica, those behind it join its run. A message that must wait for its key stays in the {@link KeyLines}, and
+ * then takes the place that its arrival gives it.
  */
 @SuppressWarnings("ReferenceEquality") // identity is meant
 final class MessageBacklog {
@@ -38,9 +39,6 @@ final class MessageBacklog {
     private static final long TOGETHER_NANOS = 1_000_000;
 
     private static final int WAIT_DIVISOR = 100;
-
-    /** An array that has held more is released when it is empty. */
-    private static final int TRIMMED_ABOVE = 4_096;
 
     private enum Way {
         TO_REPLICAS,
@@ -59,9 +57,16 @@ final class MessageBacklog {
     private final Shedding shedding;
     private final Consumer<RoutedMessage> onBroadcast;
 
-    private Deque<RoutedMessage> behindHead = new ArrayDeque<>();
+    private final ReadyMessages behindHead = new ReadyMessages();
+    private final KeyLines keys = new KeyLines();
+
+    /** Messages that have just got their keys. They join the others at the next look, which knows the time. */
+    private final List<RoutedMessage> unlocked = new ArrayList<>(0);
+
+    private final Consumer<List<RoutedMessage>> atEnd = this::ended;
+
     private Way way = Way.TO_REPLICAS;
-    private boolean hasGrown;
+
     private @Nullable Attempt head;
     private long lastNumber;
     private long lastBroadcast;
@@ -88,9 +93,24 @@ final class MessageBacklog {
         this.shedding = new Shedding(timeoutNanos);
     }
 
-    /** Without the head. */
+    /** Without the head, and without those that wait for their keys. */
     int size() {
         return behindHead.size();
+    }
+
+    /** The messages that wait for their keys, or have only just got them. */
+    int behindKeys() {
+        return keys.waiting().size() + unlocked.size();
+    }
+
+    /** 0 if none waits for its key. */
+    long longestKeyWaitNanos(long now) {
+        return keys.waiting().isEmpty() ? 0 : now - keys.waiting().getFirst().arrivedNanos;
+    }
+
+    /** Whether a message has got its key since the last {@link #moveUp}. */
+    boolean hasUnlocked() {
+        return !unlocked.isEmpty();
     }
 
     void add(List<RoutedMessage> messages, @Nullable NestedCall nested, long arrivedNanos, long now) {
@@ -99,26 +119,75 @@ final class MessageBacklog {
             nesting = new RoutedMessage.Nesting(nested, nested.chain());
             nested.began(now, messages.size());
         }
+        ongoing.acceptMessages(messages.size());
+        int ready = 0;
         for (RoutedMessage message : messages) {
             number(message, arrivedNanos);
             message.nesting = nesting;
-            append(message);
+            if (!message.hasOrderKey() || keys.acquire(message)) {
+                behindHead.append(message);
+                ready++;
+            } else {
+                admitBehindKey(message, now);
+            }
         }
         lastInCycle = nesting != null && nesting.chain().spareSlots() > 0 ? lastNumber : lastInCycle;
-        unadmitted = Math.min(size(), unadmitted + messages.size());
-        hasGrown |= size() > TRIMMED_ABOVE;
-        ongoing.acceptMessages(messages.size(), now);
+        unadmitted = Math.min(size(), unadmitted + ready);
+        ongoing.countArrivals(ready, now);
+    }
+
+    private void admitBehindKey(RoutedMessage message, long now) {
+        RoutedMessage.Source router = message.source;
+        Rejected why =
+                Admission.refusalOf(message, router.behindKeys++ + router.waiting, ongoing, dispatcher.memory, now);
+        if (why != null) {
+            failBehindKey(message, why, now);
+        }
+    }
+
+    private void failBehindKey(RoutedMessage message, RequestOutcome.Failure why, long now) {
+        keys.remove(message);
+        message.source.behindKeys--;
+        ongoing.countArrivals(1, now);
+        ongoing.failMessages(callOf(List.of(message)), why, false, now);
+    }
+
+    private void ended(List<RoutedMessage> messages) {
+        dispatcher.memory.release(ongoing.deployment, messages);
+        messages.forEach(this::leaves);
+    }
+
+    /** The message ends, or goes to another node. */
+    void leaves(RoutedMessage message) {
+        RoutedMessage next = message.hasOrderKey() ? keys.release(message) : null;
+        if (next != null) {
+            next.source.behindKeys--;
+            unlocked.add(next);
+        }
+    }
+
+    private void takeInUnlocked(long now) {
+        if (!unlocked.isEmpty()) {
+            unlocked.forEach(message -> insert(message, now));
+            ongoing.countArrivals(unlocked.size(), now);
+            unlocked.clear();
+        }
+    }
+
+    /** It may be older than the head. */
+    private void insert(RoutedMessage message, long now) {
+        Attempt first = head();
+        if (first != null && first.call().number() > message.number) {
+            putBack(first, now);
+        }
+        behindHead.insert(message);
     }
 
     /** The messages that were added since the last call and still wait, in order. */
     List<RoutedMessage> takeUnadmitted() {
-        RoutedMessage[] newest = new RoutedMessage[Math.min(size(), unadmitted)];
+        List<RoutedMessage> newest = behindHead.newest(unadmitted);
         unadmitted = 0;
-        Iterator<RoutedMessage> fromEnd = behindHead.descendingIterator();
-        for (int i = newest.length - 1; i >= 0; i--) {
-            newest[i] = fromEnd.next();
-        }
-        return Arrays.asList(newest);
+        return newest;
     }
 
     boolean hasUnadmitted() {
@@ -132,7 +201,8 @@ final class MessageBacklog {
 
     /** Null for none. */
     @Nullable
-    RoutedMessage oldest() {
+    RoutedMessage oldest(long now) {
+        takeInUnlocked(now);
         Attempt first = head();
         return first == null ? behindHead.peek() : first.call().run().first();
     }
@@ -146,7 +216,7 @@ final class MessageBacklog {
     void takeOldest(long now) {
         Attempt first = head();
         if (first == null) {
-            poll();
+            behindHead.remove();
         } else {
             ongoing.attempts.end(first, now);
             ongoing.waitsOutside(true, now);
@@ -192,7 +262,11 @@ final class MessageBacklog {
 
     /** Applies the limits of queue and memory to those of the newest messages that could not be sent at once. */
     void admit(List<RoutedMessage> newest, long now) {
-        List<RoutedMessage> waiting = withdraw(newest);
+        if (newest.isEmpty()) {
+            return;
+        }
+        List<RoutedMessage> waiting =
+                newest.subList(newest.size() - behindHead.removeNewest(newest.size()), newest.size());
         if (order.staying() > 0) {
             order.stayingFrom(newest.getFirst().number).forEach(it -> admitStaying(it, now));
         }
@@ -207,10 +281,13 @@ final class MessageBacklog {
         }
         RoutedMessage.Source ofHead = first == null ? null : first.call().run().first().source;
         for (RoutedMessage message : waiting) {
-            int ahead = message.source.staying + message.source.waiting + (message.source == ofHead ? 1 : 0);
+            int ahead = message.source.staying
+                    + message.source.behindKeys
+                    + message.source.waiting
+                    + (message.source == ofHead ? 1 : 0);
             Rejected why = Admission.refusalOf(message, ahead, ongoing, dispatcher.memory, now);
             if (why == null) {
-                append(message);
+                behindHead.append(message);
             } else {
                 ongoing.failMessages(callOf(List.of(message)), why, false, now);
             }
@@ -225,19 +302,17 @@ final class MessageBacklog {
         }
     }
 
-    /** Takes out those of the newest messages that are still behind the head. */
-    private List<RoutedMessage> withdraw(List<RoutedMessage> newest) {
-        int count = Math.min(newest.size(), size());
-        for (int i = 0; i < count; i++) {
-            behindHead.removeLast().source.waiting--;
-        }
-        return newest.subList(newest.size() - count, newest.size());
-    }
-
     /** Sees to it that the oldest message which still has time is the head. */
     void moveUp(long now) {
         if (way == Way.TO_ANOTHER_NODE) {
             failRefused(now);
+        }
+        while (!keys.waiting().isEmpty() && longestKeyWaitNanos(now) >= timeoutNanos) {
+            Duration timeout = Duration.ofNanos(timeoutNanos);
+            failBehindKey(
+                    keys.waiting().getFirst(),
+                    new Expired(ongoing.deployment, timeout, false, "earlier messages with its key have not ended"),
+                    now);
         }
         for (Attempt first = nextHead(now); first != null; first = nextHead(now)) {
             Call call = first.call();
@@ -247,18 +322,21 @@ final class MessageBacklog {
                 ongoing.listener.happened(CallEvent.REFUSED_DEADLINE);
                 ongoing.fail(first, new Expired(ongoing.deployment, call.timeout(), false, Shedding.WHY), now);
             } else {
-                call.setAtGate(call.run().first().isBroadcast() && gate.isClosed(ongoing.replicas(), now));
+                call.setAtGate(call.run().first().isBroadcast()
+                        && (gate.isClosed(ongoing.replicas(), now) || wouldPassKeys(call)));
                 return;
             }
         }
         shedding.caughtUp();
-        if (hasGrown && behindHead.isEmpty()) {
-            behindHead = new ArrayDeque<>();
-            hasGrown = false;
-        }
+        behindHead.trim();
+    }
+
+    private boolean wouldPassKeys(Call broadcast) {
+        return !keys.waiting().isEmpty() && keys.waiting().getFirst().number < broadcast.number();
     }
 
     private @Nullable Attempt nextHead(long now) {
+        takeInUnlocked(now);
         if (head != null && head() == null) {
             if (head.outcome() instanceof Expired) {
                 shedding.expired(now);
@@ -269,7 +347,7 @@ final class MessageBacklog {
                 && way == Way.TO_REPLICAS
                 && !behindHead.isEmpty()
                 && order.staying() < StayingMessages.MOST_WAITING) {
-            head = ongoing.attempts.begin(callOf(List.of(poll())), now);
+            head = ongoing.attempts.begin(callOf(List.of(behindHead.remove())), now);
             ongoing.attempts.queue().add(head);
         }
         return head;
@@ -339,7 +417,8 @@ final class MessageBacklog {
         if (copy.nesting != null) {
             copy.nesting.call().began(now, 1);
         }
-        ongoing.acceptMessages(1, now);
+        ongoing.acceptMessages(1);
+        ongoing.countArrivals(1, now);
         Call call = callOf(List.of(copy));
         call.addressTo(replica);
         Attempt waiting = ongoing.attempts.begin(call, now);
@@ -361,7 +440,7 @@ final class MessageBacklog {
     }
 
     private List<RoutedMessage> nextRun(int most, long now) {
-        RoutedMessage first = poll();
+        RoutedMessage first = behindHead.remove();
         return runFrom(first, most, togetherNanos(first, now));
     }
 
@@ -371,13 +450,17 @@ final class MessageBacklog {
 
     private List<RoutedMessage> take(List<RoutedMessage> run, int size) {
         for (int i = 1; i < size; i++) {
-            poll();
+            behindHead.remove();
         }
         return size == run.size() ? run : List.copyOf(run.subList(0, size));
     }
 
+    /** All that wait: in order those that are ready, and then the others. */
     Stream<RoutedMessage> messages() {
-        return Stream.concat(Stream.ofNullable(head()).map(it -> it.call().run().first()), behindHead.stream());
+        return Stream.concat(
+                Stream.concat(
+                        Stream.ofNullable(head()).map(it -> it.call().run().first()), behindHead.stream()),
+                Stream.concat(unlocked.stream(), keys.waiting().stream()));
     }
 
     /** Sends no more messages to replicas. */
@@ -385,10 +468,14 @@ final class MessageBacklog {
         way = Way.HELD;
         Attempt first = head();
         if (first != null) {
-            ongoing.attempts.end(first, now);
-            ongoing.waitsOutside(true, now);
-            putBack(first.call().run().first());
+            putBack(first, now);
         }
+    }
+
+    private void putBack(Attempt first, long now) {
+        ongoing.attempts.end(first, now);
+        ongoing.waitsOutside(true, now);
+        behindHead.insert(first.call().run().first());
     }
 
     void release() {
@@ -398,13 +485,16 @@ final class MessageBacklog {
     /** The next run of a backlog that is held and not empty. */
     List<RoutedMessage> front(int most, long now) {
         List<RoutedMessage> run = nextRun(most, now);
-        putBack(run.getFirst());
+        behindHead.insert(run.getFirst());
         return run;
     }
 
     Call takeAway(int size) {
         way = Way.TO_ANOTHER_NODE;
-        return callOf(Stream.generate(this::poll).limit(size).toList());
+        List<RoutedMessage> piece =
+                Stream.generate(behindHead::remove).limit(size).toList();
+        piece.forEach(this::leaves); // the other node keeps the order of their keys
+        return callOf(piece);
     }
 
     /** The other node may have sent later messages to any replica. */
@@ -422,6 +512,8 @@ final class MessageBacklog {
 
     /** Fails the messages behind the head. */
     void failAll(RequestOutcome.Failure why, long now) {
+        List.copyOf(keys.waiting()).forEach(message -> failBehindKey(message, why, now));
+        takeInUnlocked(now);
         while (!behindHead.isEmpty()) {
             List<RoutedMessage> run = nextRun(Window.LONGEST_RUN, now);
             ongoing.failMessages(callOf(take(run, run.size())), why, false, now);
@@ -430,26 +522,6 @@ final class MessageBacklog {
 
     Call callOf(List<RoutedMessage> messages) {
         RoutedMessage.Own own = messages.getFirst().own;
-        return Call.of(
-                new Run(messages, dispatcher.memory, ongoing.deployment),
-                own == null ? contexts.get() : own.context(),
-                order,
-                timeoutNanos);
-    }
-
-    private void append(RoutedMessage message) {
-        behindHead.add(message);
-        message.source.waiting++;
-    }
-
-    private void putBack(RoutedMessage message) {
-        behindHead.addFirst(message);
-        message.source.waiting++;
-    }
-
-    private RoutedMessage poll() {
-        RoutedMessage first = behindHead.remove();
-        first.source.waiting--;
-        return first;
+        return Call.of(new Run(messages, atEnd), own == null ? contexts.get() : own.context(), order, timeoutNanos);
     }
 }

@@ -114,7 +114,7 @@ public final class MessageRouting {
             int before = queue.size();
             backlog.admit(messages, now);
             ongoing.askForReplicas();
-            if (queue.size() != before) {
+            if (queue.size() != before || backlog.hasUnlocked()) {
                 dispatcher.dispatch(now);
             }
         }
@@ -140,7 +140,8 @@ public final class MessageRouting {
     /** Counts and ends a new message that no actor may get. */
     public void fail(RoutedMessage message, Failure why, long now) {
         backlog.number(message, now);
-        ongoing.acceptMessages(1, now);
+        ongoing.acceptMessages(1);
+        ongoing.countArrivals(1, now);
         ongoing.failMessages(backlog.callOf(List.of(message)), why, false, now);
     }
 
@@ -166,6 +167,11 @@ public final class MessageRouting {
             backlog.moveUp(now);
         }
         ongoing.failWaiting(why, now);
+    }
+
+    /** Of the oldest message that waits, for a replica or for its key; 0 for none. */
+    public long longestWaitNanos(long now) {
+        return Math.max(ongoing.longestWaitNanos(now), backlog.longestKeyWaitNanos(now));
     }
 
     /** From now on, messages wait for no slot. */
@@ -194,7 +200,8 @@ public final class MessageRouting {
 
     /** Whether messages wait that only a full connection or their order holds back from a hand-over. */
     public boolean canHandOverMore() {
-        return queue.size() > 0 && ongoing.replicas().replicas().stream().anyMatch(ReplicaLoad::isUsable);
+        return (queue.size() > 0 || backlog.behindKeys() > 0)
+                && ongoing.replicas().replicas().stream().anyMatch(ReplicaLoad::isUsable);
     }
 
     /** To be called when the routes have changed. */
@@ -230,7 +237,7 @@ public final class MessageRouting {
             next = queue.next();
         }
         backlog.staying.review(now);
-        if (hasNewKeepers || ongoing.waiting() != before) {
+        if (hasNewKeepers || ongoing.waiting() != before || backlog.hasUnlocked()) {
             dispatcher.slotFreed(now);
         }
         needs.reportIfDue(now);

@@ -98,7 +98,7 @@ public final class OngoingRequests {
         return waiting() > 0;
     }
 
-    /** Of the first call or message that has no replica; 0 for none. */
+    /** Of the first call or message that waits for a replica; 0 for none. */
     public long longestWaitNanos(long nowNanos) {
         Attempt first = attempts.queue().first();
         return first == null ? 0 : first.call().ageNanos(nowNanos);
@@ -107,6 +107,11 @@ public final class OngoingRequests {
     /** Calls and messages without a replica. A run that was refused counts once. */
     public int waiting() {
         return attempts.queue().size() + (backlog == null ? 0 : backlog.size());
+    }
+
+    /** Whether any call or message has no replica, also if it waits for its key. */
+    public boolean hasUnsent() {
+        return hasWaiting() || (backlog != null && backlog.behindKeys() > 0);
     }
 
     /** Calls and messages that count as load. */
@@ -154,9 +159,13 @@ public final class OngoingRequests {
     }
 
     /** Accepts messages, which wait in the backlog. */
-    void acceptMessages(int count, long nowNanos) {
+    void acceptMessages(int count) {
         unanswered += count;
-        meter.queued(nowNanos, count);
+    }
+
+    /** So many of those are load from now on. */
+    void countArrivals(int messages, long nowNanos) {
+        meter.queued(nowNanos, messages);
     }
 
     /** A local actor has taken a quick message out of the backlog. */

@@ -158,6 +158,7 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
         routed.sender().ifPresent(sender -> writeRef(sender, out));
         out.number(routed.messages());
         out.flag(routed.broadcast());
+        out.list(routed.keys(), out::number);
     }
 
     private Routed readRouted(PackedInput in) {
@@ -166,7 +167,8 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
                 in.flag(),
                 in.flag() ? Optional.of(readRef(in)) : Optional.empty(),
                 (int) in.number(),
-                in.flag());
+                in.flag(),
+                in.list(in::number));
     }
 
     private static void writeResponse(RequestCompleted response, PackedOutput out) {

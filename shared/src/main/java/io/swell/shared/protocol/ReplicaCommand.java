@@ -187,16 +187,29 @@ public sealed interface ReplicaCommand {
      * @param sender for a classic actor
      * @param messages in the request, which is a {@link io.swell.shared.protocol.runs.MessageRun} if there are several
      * @param broadcast whether it is one. A replica is not told so if the deployment has {@code stateless-broadcasts}
+     * @param keys of the messages, if they go to another node's queue and any has one
      */
     record Routed(
             @JsonInclude(Include.NON_DEFAULT) long after,
             @JsonInclude(Include.NON_DEFAULT) boolean forced,
             @JsonInclude(Include.NON_ABSENT) Optional<ActorRef<Object>> sender,
             @JsonInclude(Include.NON_DEFAULT) int messages,
-            @JsonInclude(Include.NON_DEFAULT) boolean broadcast) {
+            @JsonInclude(Include.NON_DEFAULT) boolean broadcast,
+
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<Long> keys) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Routed {}
+
+        /** For a replica. */
+        public Routed(long after, boolean forced, Optional<ActorRef<Object>> sender, int messages, boolean broadcast) {
+            this(after, forced, sender, messages, broadcast, List.of());
+        }
+
+        public Routed withKeys(List<Long> ofMessages) {
+            return new Routed(after, forced, sender, messages, broadcast, ofMessages);
+        }
     }
 
     /**

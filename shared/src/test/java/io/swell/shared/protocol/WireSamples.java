@@ -391,7 +391,8 @@ final class WireSamples {
                         Map.of("tenant", "acme"),
                         "shop",
                         Map.of("accept-language", "de"),
-                        Optional.of(new ReplicaCommand.Routed(5, true, Optional.of(handle.unsafeUpcast()), 3, true)),
+                        Optional.of(new ReplicaCommand.Routed(
+                                5, true, Optional.of(handle.unsafeUpcast()), 3, true, List.of(0L, 1L << 32, 7L))),
                         ThreadContext.fromWire(Map.of("baggage", "tenant=acme"))),
                 new ReplicaCommand.Inquire(6, handle),
                 new ReplicaCommand.Abandon(7, handle, true),

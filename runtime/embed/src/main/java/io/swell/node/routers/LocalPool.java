@@ -32,6 +32,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A pool whose actors and messages stay in the JVM that has created it. Its actors are its children, so Akka itself supervises, names and
@@ -45,9 +46,15 @@ final class LocalPool {
     /**
      * What the program has written.
      *
+     * @param orderKey null unless it has asked for an order by key
      * @param spawn starts an actor as a child of the pool
      */
-    record Plan(DeploymentConfig deployment, int size, boolean hasResizer, Function<RouteeFamily, PoolRoutee> spawn) {}
+    record Plan(
+            DeploymentConfig deployment,
+            int size,
+            boolean hasResizer,
+            @Nullable Function<Object, ?> orderKey,
+            Function<RouteeFamily, PoolRoutee> spawn) {}
 
     /** News from the pool's handle and from its replicas. */
     sealed interface Event extends NoSerializationVerificationNeeded, DeadLetterSuppression {}
@@ -132,6 +139,7 @@ final class LocalPool {
                                 config.autoscaling().hasWrittenMaximum()
                                         ? config.autoscaling().maxReplicas()
                                         : 0),
+                plan.orderKey(),
                 new OfHandle(self),
                 node.node(),
                 node.newHandle());

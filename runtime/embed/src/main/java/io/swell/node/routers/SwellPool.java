@@ -14,6 +14,7 @@ import akka.actor.SupervisorStrategy;
 import akka.dispatch.Dispatchers;
 import akka.routing.BalancingPool;
 import akka.routing.Broadcast;
+import akka.routing.ConsistentHashingRoutingLogic;
 import akka.routing.DefaultResizer;
 import akka.routing.FromConfig;
 import akka.routing.NoRoutee$;
@@ -31,6 +32,7 @@ import akka.routing.RouterConfig;
 import akka.routing.RoutingLogic;
 import akka.routing.SmallestMailboxPool;
 import com.typesafe.config.Config;
+import io.swell.handle.queue.MessageKeys;
 import io.swell.replica.routees.RouteeFamily;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.InvalidConfiguration;
@@ -38,6 +40,8 @@ import io.swell.shared.config.hocon.Origins;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.threads.DefaultThreads;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import scala.Option;
@@ -54,6 +58,9 @@ public final class SwellPool extends PoolBase {
     static final String CHILD = "swell";
 
     private static final String SIZE = "nr-of-instances";
+
+    /** Akka's default for consistent hashing. */
+    static final int VIRTUAL_NODES = 10;
 
     private sealed interface Way {}
 
@@ -87,19 +94,27 @@ public final class SwellPool extends PoolBase {
     /** The pool that the program would have without Swell. */
     private final Pool akkas;
 
+    /** Null unless the program has asked for an order by key. */
+    private final @Nullable Function<Object, ?> orderKey;
+
     private volatile @Nullable Way way;
 
     /** Called by Akka, with the entry of {@code akka.actor.deployment}. */
     public SwellPool(Config entry) {
-        this(entry, null, FromConfig.getInstance());
+        this(entry, null, FromConfig.getInstance(), null);
     }
 
     /** For a pool that is replaced in code. */
-    public SwellPool(DeploymentId deployment, Pool replaced) {
-        this(null, deployment, replaced);
+    public SwellPool(DeploymentId deployment, Pool replaced, @Nullable Function<Object, ?> orderKey) {
+        this(null, deployment, replaced, orderKey);
     }
 
-    private SwellPool(@Nullable Config entry, @Nullable DeploymentId deployment, Pool ofCode) {
+    private SwellPool(
+            @Nullable Config entry,
+            @Nullable DeploymentId deployment,
+            Pool ofCode,
+            @Nullable Function<Object, ?> orderKey) {
+        this.orderKey = orderKey;
         this.entry = entry;
         this.deployment = deployment;
         this.ofCode = ofCode;
@@ -125,7 +140,8 @@ public final class SwellPool extends PoolBase {
                 deployment,
                 other instanceof SwellPool same
                         ? same.ofCode
-                        : entry != null && other instanceof Pool pool ? pool : ofCode);
+                        : entry != null && other instanceof Pool pool ? pool : ofCode,
+                other instanceof SwellPool same ? same.orderKey : orderKey);
     }
 
     /** The others follow in {@link #newRoutee}, if the pool stays Akka's. */
@@ -160,8 +176,12 @@ public final class SwellPool extends PoolBase {
     }
 
     private Way choose(Props written, ActorContext pool) {
-        Supplier<Way> ofAkka =
-                () -> new OfAkka(akkas.createRouter(pool.system()).logic());
+        Supplier<Way> ofAkka = () -> new OfAkka(
+                orderKey == null
+                        ? akkas.createRouter(pool.system()).logic()
+                        : new ConsistentHashingRoutingLogic(pool.system())
+                                .withVirtualNodesFactor(VIRTUAL_NODES)
+                                .withHashMapper(message -> hashKeyFor(orderKey.apply(message))));
         if (!pool.system().settings().HasCluster()) {
             return ofAkka.get();
         }
@@ -197,8 +217,18 @@ public final class SwellPool extends PoolBase {
                 pools.local(
                         pool,
                         new LocalPool.Plan(
-                                config, size, akkas.resizer().isDefined(), family -> family.spawn(pool, placed))),
+                                config,
+                                size,
+                                akkas.resizer().isDefined(),
+                                orderKey,
+                                family -> family.spawn(pool, placed))),
                 pool.self());
+    }
+
+    /** With it, a hashing pool of Akka's keeps the order of a key. A message without one gets any actor. */
+    static String hashKeyFor(@Nullable Object orderKey) {
+        return Long.toString(
+                orderKey == null ? ThreadLocalRandom.current().nextLong() : MessageKeys.forOrder(orderKey));
     }
 
     private Optional<String> obstacleAcrossNodes(

@@ -15,6 +15,7 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** What {@link io.swell.Swell#pool} returns for a typed actor: a {@link LocalPool} with the options of Akka's pool. Immutable. */
 public final class TypedPool<M> extends PoolRouter<M> {
@@ -25,15 +26,24 @@ public final class TypedPool<M> extends PoolRouter<M> {
     private final DeploymentId deployment;
     private final int size;
     private final Behavior<M> actor;
+
+    /** Null unless the program has asked for an order by key. */
+    private final @Nullable Function<? super M, ?> orderKey;
+
     private final Props actorProps;
     private final Predicate<M> isBroadcast;
 
-    public TypedPool(DeploymentId deployment, int size, Behavior<M> actor) {
-        this(deployment, size, actor, Props.empty(), _ -> false);
+    public TypedPool(DeploymentId deployment, int size, Behavior<M> actor, @Nullable Function<? super M, ?> orderKey) {
+        this(deployment, size, actor, orderKey, Props.empty(), _ -> false);
     }
 
     private TypedPool(
-            DeploymentId deployment, int size, Behavior<M> actor, Props actorProps, Predicate<M> isBroadcast) {
+            DeploymentId deployment,
+            int size,
+            Behavior<M> actor,
+            @Nullable Function<? super M, ?> orderKey,
+            Props actorProps,
+            Predicate<M> isBroadcast) {
         if (size < 1) {
             throw new IllegalArgumentException(
                     "the size of the pool " + deployment + " must be at least 1, was: " + size);
@@ -41,23 +51,24 @@ public final class TypedPool<M> extends PoolRouter<M> {
         this.deployment = deployment;
         this.size = size;
         this.actor = actor;
+        this.orderKey = orderKey;
         this.actorProps = actorProps;
         this.isBroadcast = isBroadcast;
     }
 
     @Override
     public PoolRouter<M> withPoolSize(int other) {
-        return new TypedPool<>(deployment, other, actor, actorProps, isBroadcast);
+        return new TypedPool<>(deployment, other, actor, orderKey, actorProps, isBroadcast);
     }
 
     @Override
     public PoolRouter<M> withRouteeProps(Props other) {
-        return new TypedPool<>(deployment, size, actor, other, isBroadcast);
+        return new TypedPool<>(deployment, size, actor, orderKey, other, isBroadcast);
     }
 
     @Override
     public PoolRouter<M> withBroadcastPredicate(Predicate<M> other) {
-        return new TypedPool<>(deployment, size, actor, actorProps, other);
+        return new TypedPool<>(deployment, size, actor, orderKey, actorProps, other);
     }
 
     /** Any actor may get any message, which includes the next free one. */
@@ -77,8 +88,19 @@ public final class TypedPool<M> extends PoolRouter<M> {
         return akkas().withConsistentHashingRouting(virtualNodesFactor, key);
     }
 
+    /** Akka keeps the order of a key by keeping it on one actor. */
     private PoolRouter<M> akkas() {
-        return Routers.pool(size, actor).withRouteeProps(actorProps).withBroadcastPredicate(isBroadcast);
+        PoolRouter<M> pool =
+                Routers.pool(size, actor).withRouteeProps(actorProps).withBroadcastPredicate(isBroadcast);
+        return orderKey == null
+                ? pool
+                : pool.withConsistentHashingRouting(
+                        SwellPool.VIRTUAL_NODES, message -> SwellPool.hashKeyFor(orderKey.apply(message)));
+    }
+
+    @SuppressWarnings("unchecked") // it gets only the program's messages
+    private @Nullable Function<Object, ?> keyOfAnyMessage() {
+        return (Function<Object, ?>) orderKey;
     }
 
     @Override
@@ -105,7 +127,8 @@ public final class TypedPool<M> extends PoolRouter<M> {
                 .orElse(actorProps);
         return serve(pools.local(
                         classic,
-                        new LocalPool.Plan(config, size, false, family -> family.spawn(context, actor, props))))
+                        new LocalPool.Plan(
+                                config, size, false, keyOfAnyMessage(), family -> family.spawn(context, actor, props))))
                 .unsafeCast();
     }
 
