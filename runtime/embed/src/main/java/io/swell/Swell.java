@@ -377,7 +377,7 @@ public final class Swell implements Extension, AutoCloseable {
 
     /**
      * A handle with the protocol of the deployment's actor, to be spawned in place of {@code Routers.group(key)}. Messages travel as they are,
-     * and replies go straight to their {@code replyTo}. A message runs at most once, those that reach the same actor keep their order, and one
+     * and replies go straight to their {@code replyTo}. A message runs at most once unless the deployment is {@code idempotent}, those that reach the same actor keep their order, and one
      * that is given up goes to the dead letters. The behavior can be spawned any number of times.
      *
      * @param deployment whose actor {@link NodeBuilder#actor} has registered

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides whether a call may have another attempt, apart from the {@link RetryBudget}. */
 public final class RetryPolicy {
 
-    private static final int MOST_RUNS = 3;
+    public static final int MOST_RUNS = 3;
 
     /** Limits what a misspelt name of a method costs in a large deployment. */
     private static final int MOST_FREE_DECLINES = 16;

@@ -127,11 +127,11 @@ public final class OpenAttempts {
         meter.returned(nowNanos, messages);
     }
 
-    /** Ends an attempt that was sent, whose only message waits again as a call of its own. */
+    /** Ends an attempt that was sent, whose messages wait again without it. */
     public void endAsReturned(Attempt attempt, long nowNanos) {
         attempt.refused();
         end(attempt, nowNanos);
-        meter.repeated(nowNanos);
+        meter.repeated(nowNanos, attempt.call().size());
     }
 
     /** The attempt keeps its slot, as {@code STREAMING} or {@code ORPHANED}, though no caller waits for it any more. */

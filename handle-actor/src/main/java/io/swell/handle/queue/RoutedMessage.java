@@ -98,6 +98,11 @@ public sealed class RoutedMessage {
 
     public long arrivedNanos;
 
+    private byte losses;
+
+    /** Whether it has been sent since its arrival or its latest loss. */
+    private boolean wasSent;
+
     /** What {@link WaitingMemory} holds for it; 0 unless it has had to wait. */
     int heldBytes;
 
@@ -181,17 +186,36 @@ public sealed class RoutedMessage {
         return latestFollower() > number;
     }
 
-    /** The number of the latest such message. With a key, those of its own wait for it, and only a broadcast must not pass it. */
+    /**
+     * The number of the latest such message. With a key, those of its own wait for it, and only a broadcast must not pass it. After a loss,
+     * all replicas may have moved on, so it takes any.
+     */
     long latestFollower() {
-        return hasOrderKey() ? source.latestBroadcast : source.latestSent;
+        return losses > 0 ? 0 : hasOrderKey() ? source.latestBroadcast : source.latestSent;
     }
 
     /** It has gone to a replica. */
     void sent() {
+        wasSent = true;
         source.latestSent = Math.max(source.latestSent, number);
         if (isBroadcast()) {
             source.latestBroadcast = Math.max(source.latestBroadcast, number);
         }
+    }
+
+    /** Also if a replica has given it back. */
+    public boolean wasSent() {
+        return wasSent;
+    }
+
+    /** It was lost with its replica, and waits again. */
+    public void lost() {
+        losses++;
+        wasSent = false;
+    }
+
+    public int losses() {
+        return losses;
     }
 
     public CallChain chain() {
@@ -200,11 +224,16 @@ public sealed class RoutedMessage {
 
     /** Whether one request, and one entry in the books, can stand for both. */
     public boolean isLike(RoutedMessage other) {
-        return own == null
-                && other.own == null
+        return !travelsAlone()
+                && !other.travelsAlone()
                 && hasOrderKey() == other.hasOrderKey()
                 && isAwaited() == other.isAwaited()
                 && chain().equals(other.chain());
+    }
+
+    /** Whether it needs a request of its own. One that was lost may be what ends replicas, and must not take others along. */
+    public boolean travelsAlone() {
+        return own != null || losses > 0;
     }
 
     private boolean isAwaited() {

@@ -48,6 +48,7 @@ final class MessageBacklog {
     }
 
     final StayingMessages staying;
+    final LostMessages lost;
     final MessageOrder order;
     final BroadcastGate gate = new BroadcastGate();
     private final RequestDispatcher dispatcher;
@@ -88,6 +89,7 @@ final class MessageBacklog {
         this.ongoing = dispatcher.ongoing;
         this.order = order;
         this.staying = new StayingMessages(ongoing, order, dispatcher.sender);
+        this.lost = new LostMessages(ongoing, this);
         this.timeoutNanos = timeoutNanos;
         this.contexts = contexts;
         this.shedding = new Shedding(timeoutNanos);
@@ -174,8 +176,8 @@ final class MessageBacklog {
         }
     }
 
-    /** It may be older than the head. */
-    private void insert(RoutedMessage message, long now) {
+    /** For a message that counts as queued already. It may be older than the head. */
+    void insert(RoutedMessage message, long now) {
         Attempt first = head();
         if (first != null && first.call().number() > message.number) {
             putBack(first, now);
@@ -209,7 +211,7 @@ final class MessageBacklog {
 
     /** Whether a local actor may take it without a request. One that is near its timeout may have to be shed. */
     boolean isPlain(RoutedMessage message, long now) {
-        return message.own == null && message.nesting == null && now - message.arrivedNanos < timeoutNanos / 2;
+        return !message.travelsAlone() && message.nesting == null && now - message.arrivedNanos < timeoutNanos / 2;
     }
 
     /** It still counts as queued. */
@@ -221,6 +223,11 @@ final class MessageBacklog {
             ongoing.attempts.end(first, now);
             ongoing.waitsOutside(true, now);
         }
+    }
+
+    /** False once another node has taken messages, since those that came back would have to follow later ones of their keys. */
+    boolean takesMessagesBack() {
+        return way != Way.TO_ANOTHER_NODE;
     }
 
     long lastNumber() {
@@ -322,8 +329,7 @@ final class MessageBacklog {
                 ongoing.listener.happened(CallEvent.REFUSED_DEADLINE);
                 ongoing.fail(first, new Expired(ongoing.deployment, call.timeout(), false, Shedding.WHY), now);
             } else {
-                call.setAtGate(call.run().first().isBroadcast()
-                        && (gate.isClosed(ongoing.replicas(), now) || wouldPassKeys(call)));
+                call.setAtGate(isHeldBack(call.run().first(), now));
                 return;
             }
         }
@@ -331,8 +337,13 @@ final class MessageBacklog {
         behindHead.trim();
     }
 
-    private boolean wouldPassKeys(Call broadcast) {
-        return !keys.waiting().isEmpty() && keys.waiting().getFirst().number < broadcast.number();
+    /** Whether the head must wait although an actor is free. */
+    private boolean isHeldBack(RoutedMessage first, long now) {
+        if (first.isBroadcast()) {
+            return gate.isClosed(ongoing.replicas(), now)
+                    || (!keys.waiting().isEmpty() && keys.waiting().getFirst().number < first.number);
+        }
+        return lost.holdsBack(first);
     }
 
     private @Nullable Attempt nextHead(long now) {

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the handle of routers does beyond its {@link RequestDispatcher}. Messages wait in a {@link MessageBacklog}. A run of them is never repeated, keeps its
+ * What the handle of routers does beyond its {@link RequestDispatcher}. Messages wait in a {@link MessageBacklog}. A run of them is repeated only as {@link LostMessages} allows, keeps its
  * {@linkplain MessageOrder order}, and has no deadline once a replica has it. It has two more ways out of the queue than a free slot:
  *
  * <ul>

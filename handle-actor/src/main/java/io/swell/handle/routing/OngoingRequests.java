@@ -274,6 +274,8 @@ public final class OngoingRequests {
             if (attempt.stage() == Stage.SENT && !attempt.replica().isReachable()) {
                 if (attempt.takeBack()) {
                     refused(attempt, nowNanos);
+                } else if (backlog != null) {
+                    backlog.lost.repeatUnreachable(attempt, nowNanos);
                 } else {
                     repeat(attempt, CallEvent.RETRY_UNREACHABLE, nowNanos);
                 }
@@ -305,10 +307,10 @@ public final class OngoingRequests {
             return;
         }
         running.history().record(attempt, outcome instanceof Failure ? Result.FAILED : Result.ANSWERED, nowNanos);
-        if (outcome instanceof Failure failure) {
-            retryOrFail(attempt, failure, nowNanos);
-        } else {
+        if (!(outcome instanceof Failure failure)) {
             finish(attempt, outcome, nowNanos);
+        } else if (backlog == null || !backlog.lost.repeat(attempt, failure, nowNanos)) {
+            retryOrFail(attempt, failure, nowNanos);
         }
     }
 

@@ -103,6 +103,7 @@ public final class ReplicaReplies {
         Call call = attempt.call();
         List<RoutedMessage> all = call.run().messages();
         List<RoutedMessage> rest = new ArrayList<>(all);
+        MessageBacklog backlog = ongoing.backlog();
         RequestOutcome outcome = HANDLED;
         for (RunReceipt.FailedMessage failed : failures) {
             RoutedMessage message = all.get(failed.index());
@@ -112,6 +113,9 @@ public final class ReplicaReplies {
             } else if (rest.remove(message)) {
                 if (staysHere(attempt, message, why, now)) {
                     ongoing.attempts.countAsReturned(1, now);
+                } else if (backlog != null && backlog.lost.mayRepeat(message, attempt, why)) {
+                    ongoing.attempts.countAsReturned(1, now);
+                    backlog.lost.waitAgain(List.of(message), CallEvent.RETRY_REPLICA_LOST, now);
                 } else {
                     ongoing.failMessages(call.part(List.of(message)), why, true, now);
                 }
