@@ -388,6 +388,10 @@ public final class Swell implements Extension, AutoCloseable {
 
     /** The same with a timeout, an order by key, or the key of a group router's routees. */
     public <M> Behavior<M> router(String deployment, Class<M> messageType, RouterOptions options) {
+        return router(deployment, messageType, options, false);
+    }
+
+    private <M> Behavior<M> router(String deployment, Class<M> messageType, RouterOptions options, boolean isClassic) {
         DeploymentId checked = new DeploymentId(deployment);
         Objects.requireNonNull(options, "the options must not be null");
         WebStarter.refuse("a client of " + deployment);
@@ -395,11 +399,11 @@ public final class Swell implements Extension, AutoCloseable {
         parts.handlers().noteHandle(checked, messageType, Object.class);
         Registrations registrations = Registrations.get(node.system());
         return SpawnedRouter.create(
-                routers, checked, options, message -> registrations.isStopMessage(checked, message));
+                routers, checked, options, isClassic, message -> registrations.isStopMessage(checked, message));
     }
 
     /**
-     * A {@linkplain #router router} for classic code, in place of a group's props. A {@code Broadcast} reaches each replica. A {@code
+     * A {@linkplain #router router} for classic code, in place of a group's props. A {@code Broadcast} reaches each replica, and a {@code ConsistentHashable} message the one of its key. A {@code
      * PoisonPill}, alone or in a {@code Broadcast}, ends the router after its messages, and leaves the replicas running.
      */
     public Props routerProps(String deployment) {
@@ -408,7 +412,16 @@ public final class Swell implements Extension, AutoCloseable {
 
     /** The same with options. */
     public Props routerProps(String deployment, RouterOptions options) {
-        return SpawnedRouter.props(router(deployment, Object.class, options));
+        return SpawnedRouter.props(classicRouter(deployment, options));
+    }
+
+    /**
+     * The behavior of those props.
+     *
+     * @hidden for a pool across nodes
+     */
+    public Behavior<Object> classicRouter(String deployment, RouterOptions options) {
+        return router(deployment, Object.class, options, true);
     }
 
     /**

@@ -259,7 +259,7 @@ class ClassicPoolTest {
         far.eventStream().subscribe(dead.getRef(), DeadLetter.class);
         List<Object> refused = List.of(
                 new AdjustPoolSize(1),
-                new ConsistentHashableEnvelope("name", 1),
+                new ConsistentHashableEnvelope("name", null),
                 new Broadcast(Kill.getInstance()),
                 new Broadcast(new Broadcast("name")));
 

@@ -50,7 +50,8 @@ final class ReasonText {
             case MOVES_ARE_OFF -> "it has replicas, and move-replicas is false";
             case UNSETTLED_REPLICAS -> "replicas of " + subject + " are being replaced, or fail to start";
             case PINNED_ACTORS ->
-                "actors of " + subject + " have had a broadcast, or take messages that cannot leave the node";
+                "actors of " + subject
+                        + " have had a broadcast or a hash key, or take messages that cannot leave the node";
             case NO_RESOURCES -> subject + " declares no resources, so it is unknown where else it fits";
             case NO_ROOM -> "a replica of " + subject + " fits on no other node";
             case NO_ROOM_IN_ZONE ->

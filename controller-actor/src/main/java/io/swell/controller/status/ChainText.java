@@ -22,7 +22,7 @@ final class ChainText {
                     case MAX_REPLICAS -> ", which is at max-replicas";
                     case BUDGET -> ", which has used up its budget";
                     case OPERATOR -> ", which Swell may not scale";
-                    case BROADCASTS -> ", which holds its actors for its broadcasts";
+                    case BROADCASTS -> ", which holds its actors for its broadcasts or hash keys";
                     case BOTTLENECK -> ", where more replicas have not helped";
                     case STALLED -> ", which answers nothing";
                 };

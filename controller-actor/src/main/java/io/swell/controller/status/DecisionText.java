@@ -245,7 +245,7 @@ public final class DecisionText {
                 "testing whether more replicas raise the throughput" + setting("stop-at-bottleneck") + otherwiseHas();
             case AT_MAX_CONNECTIONS -> "limited to " + decision.target() + " by max-connections" + otherwiseHas();
             case BROADCASTS ->
-                "an actor that starts later would miss a broadcast; if it may, set stateless-broadcasts = true"
+                "an actor that starts later would miss a broadcast or take over hash keys; if it may miss broadcasts, set stateless-broadcasts = true"
                         + otherwiseHas();
             case PAUSED -> "paused manually" + otherwiseDoes();
             case SCALED_BY_HAND -> "scaled manually" + otherwiseDoes();

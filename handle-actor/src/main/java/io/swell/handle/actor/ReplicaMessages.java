@@ -224,7 +224,7 @@ final class ReplicaMessages implements ReplicaSender {
     }
 
     private boolean carriesState(Call message) {
-        return message.run().first().isBroadcast()
+        return message.run().first().isAddressed()
                 && !routes.replicas().limits().routing().statelessBroadcasts();
     }
 
@@ -270,7 +270,7 @@ final class ReplicaMessages implements ReplicaSender {
      * one that the others do not know.
      */
     private boolean mayStay(RoutedMessage message) {
-        return mayRunActorHere() && !message.isBroadcast() && !(message.content() instanceof Payload);
+        return mayRunActorHere() && !message.isAddressed() && !(message.content() instanceof Payload);
     }
 
     @Override

@@ -142,7 +142,7 @@ public final class Call {
         return order;
     }
 
-    /** The only replica that may get this copy of a broadcast; null for all other calls. */
+    /** The only replica that may get this copy of a broadcast, or this message with a hash key; null for all other calls. */
     public @Nullable ReplicaLoad addressee() {
         return addressee;
     }
@@ -160,7 +160,7 @@ public final class Call {
         whyItStays = why;
     }
 
-    /** Sets whether it is a broadcast that waits at the {@code BroadcastGate}. */
+    /** Sets whether it is the head of a backlog and must wait for more than a slot, as a broadcast does at the {@code BroadcastGate}. */
     public void setAtGate(boolean is) {
         isAtGate = is;
     }

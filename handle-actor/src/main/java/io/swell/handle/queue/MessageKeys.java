@@ -13,7 +13,18 @@ public final class MessageKeys {
 
     private static final long FOR_ORDER = 1L << Integer.SIZE;
 
+    private static final long FOR_ACTOR = FOR_ORDER << 1;
+
     private MessageKeys() {}
+
+    /** For a key whose messages all go to the same actor. All JVMs must compute the same hash. */
+    public static long forActor(int hash) {
+        return FOR_ACTOR | Integer.toUnsignedLong(hash);
+    }
+
+    public static boolean isForActor(long key) {
+        return (key & FOR_ACTOR) != 0;
+    }
 
     /** For a key whose messages run one after the other, on any actor. Arrays count by their content. */
     public static long forOrder(@Nullable Object key) {

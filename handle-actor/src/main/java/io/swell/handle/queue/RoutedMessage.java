@@ -139,6 +139,16 @@ public sealed class RoutedMessage {
         return MessageKeys.isForOrder(key());
     }
 
+    /** Whether it must go to the actor of its key, as in a pool with consistent hashing. */
+    public final boolean hasHashKey() {
+        return MessageKeys.isForActor(key());
+    }
+
+    /** Whether it leaves state in certain actors, so that the deployment must hold them. */
+    public final boolean isAddressed() {
+        return isBroadcast() || hasHashKey();
+    }
+
     /** To be called before its handle has it. */
     public RoutedMessage releasing(@Nullable Runnable atItsEnd) {
         release = atItsEnd;
@@ -233,7 +243,7 @@ public sealed class RoutedMessage {
 
     /** Whether it needs a request of its own. One that was lost may be what ends replicas, and must not take others along. */
     public boolean travelsAlone() {
-        return own != null || losses > 0;
+        return own != null || losses > 0 || hasHashKey();
     }
 
     private boolean isAwaited() {

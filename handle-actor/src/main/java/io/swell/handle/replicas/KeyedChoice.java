@@ -47,8 +47,8 @@ public final class KeyedChoice {
 
     /** The first of these replicas in the key's order, if possible one that is within its share; null if there are none. */
     public @Nullable ReplicaLoad first(Predicate<ReplicaLoad> among) {
-        ReplicaLoad within = highest(replica -> !isOverShare(replica) && among.test(replica));
-        return within != null ? within : highest(among);
+        ReplicaLoad within = highest(key, replicas, replica -> !isOverShare(replica) && among.test(replica));
+        return within != null ? within : highest(key, replicas, among);
     }
 
     /** Reserves a slot at the {@link #first} replica that fits. */
@@ -70,7 +70,12 @@ public final class KeyedChoice {
         return replica.reserved() > 0 && replica.keyedCalls.get() > MOST_SHARE * mean + CHANCE;
     }
 
-    private @Nullable ReplicaLoad highest(Predicate<ReplicaLoad> among) {
+    /** The first replica in a key's order, however busy it is. As in Akka, one that cannot be reached gives up its keys. */
+    public static @Nullable ReplicaLoad homeOf(long key, List<ReplicaLoad> replicas) {
+        return highest(mix(key), replicas, ReplicaLoad::isReachable);
+    }
+
+    private static @Nullable ReplicaLoad highest(long key, List<ReplicaLoad> replicas, Predicate<ReplicaLoad> among) {
         ReplicaLoad best = null;
         long bestWeight = Long.MIN_VALUE;
         for (ReplicaLoad replica : replicas) {

@@ -16,6 +16,7 @@ import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.trace.NestedCalls;
 import java.time.temporal.ChronoUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ public final class LocalPoolLink {
 
     private final RouterGroup group;
     private final SpawnedRouter router;
+    private final AtomicBoolean hasNewActors = new AtomicBoolean();
 
     /** Outlives the link, since replicas end after their pool. */
     private final ActorRef<HandleCommand> handle;
@@ -37,6 +39,7 @@ public final class LocalPoolLink {
             akka.actor.ActorContext context,
             DeploymentId deployment,
             RoutingLimits limits,
+            boolean isClassic,
             @Nullable Function<Object, ?> orderKey,
             LocalPoolListener listener,
             LastingNode node,
@@ -50,16 +53,24 @@ public final class LocalPoolLink {
                         NestedCalls.of(node.system()).registerHandle(pool)),
                 node,
                 newHandle);
-        this.router = new SpawnedRouter(node.system(), pool, group, orderKey);
+        this.router = new SpawnedRouter(node.system(), pool, group, isClassic, orderKey);
         this.handle = group.link.actor();
         handle.tell(new LocalPoolHandle.Open(limits, listener));
         group.keepOrderWithHandle();
         router.guard(context, Intake::ofPools);
     }
 
-    /** On the pool's thread, as are the next three. */
+    /** On the pool's thread, as are the next four. */
     public void send(Object message, akka.actor.ActorRef sender) {
+        if (hasHashKey(message) && hasNewActors.getAndSet(false)) {
+            group.keepOrderWithHandle();
+        }
         router.route(message, router.senderOf(sender), false);
+    }
+
+    /** Whether {@link #send} gives it to the actor of its key, among those that have {@linkplain #started started} before. */
+    public boolean hasHashKey(Object message) {
+        return router.hasHashKey(message);
     }
 
     /** Reaches each replica that has {@linkplain #started started} before this call. */
@@ -80,6 +91,7 @@ public final class LocalPoolLink {
 
     public void started(ReplicaId replica, ActorRef<ReplicaCommand> ref) {
         handle.tell(new LocalPoolHandle.Started(replica, ref));
+        hasNewActors.set(true);
     }
 
     /** Whether the pool may add no actor, so that no message should wait for one. */

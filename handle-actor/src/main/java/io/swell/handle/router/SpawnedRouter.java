@@ -14,6 +14,8 @@ import akka.actor.typed.PreRestart;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.routing.Broadcast;
+import akka.routing.ConsistentHashingRouter.ConsistentHashable;
+import akka.routing.ConsistentHashingRouter.ConsistentHashableEnvelope;
 import akka.routing.GetRoutees;
 import akka.routing.RouterEnvelope;
 import akka.routing.RouterManagementMesssage;
@@ -43,6 +45,7 @@ public final class SpawnedRouter extends MessageSource {
     private final akka.actor.ActorRef deadLetters;
 
     private final Predicate<Object> isStopMessage;
+    private final boolean isClassic;
 
     /** Null unless the program has asked for an order by key. */
     private final @Nullable Function<Object, ?> orderKey;
@@ -53,17 +56,24 @@ public final class SpawnedRouter extends MessageSource {
     private @Nullable IntakeQueue mailbox;
 
     /** For a local pool, which opens envelopes itself. */
-    SpawnedRouter(ActorSystem<?> system, ActorRef<?> self, RouterGroup group, @Nullable Function<Object, ?> orderKey) {
-        this(system, self, group, orderKey, _ -> false);
+    SpawnedRouter(
+            ActorSystem<?> system,
+            ActorRef<?> self,
+            RouterGroup group,
+            boolean isClassic,
+            @Nullable Function<Object, ?> orderKey) {
+        this(system, self, group, isClassic, orderKey, _ -> false);
     }
 
     private SpawnedRouter(
             ActorSystem<?> system,
             ActorRef<?> self,
             RouterGroup group,
+            boolean isClassic,
             @Nullable Function<Object, ?> orderKey,
             Predicate<Object> isStopMessage) {
         super(system, self, group);
+        this.isClassic = isClassic;
         this.orderKey = orderKey;
         this.isStopMessage = isStopMessage;
         this.deadLetters = system.classicSystem().deadLetters();
@@ -71,12 +81,17 @@ public final class SpawnedRouter extends MessageSource {
 
     /** It can be spawned any number of times. */
     public static <M> Behavior<M> create(
-            RouterGroups groups, DeploymentId deployment, RouterOptions options, Predicate<Object> isStopMessage) {
+            RouterGroups groups,
+            DeploymentId deployment,
+            RouterOptions options,
+            boolean isClassic,
+            Predicate<Object> isStopMessage) {
         return Behaviors.setup(context -> {
             SpawnedRouter router = new SpawnedRouter(
                     context.getSystem(),
                     context.getSelf(),
                     groups.join(context.getSelf(), deployment, options),
+                    isClassic,
                     options.orderKey,
                     isStopMessage);
             router.guard(Adapter.toClassic(context), Intake::ofHandles);
@@ -149,7 +164,8 @@ public final class SpawnedRouter extends MessageSource {
     }
 
     private static boolean isForRouter(Object message) {
-        return message instanceof RouterEnvelope || message instanceof RouterManagementMesssage;
+        return (message instanceof RouterEnvelope && !(message instanceof ConsistentHashableEnvelope))
+                || message instanceof RouterManagementMesssage;
     }
 
     private void onEnvelope(Object envelope, @Nullable Object sender) {
@@ -158,7 +174,7 @@ public final class SpawnedRouter extends MessageSource {
                     envelope,
                     sender,
                     envelope instanceof RouterEnvelope
-                            ? "any replica may get any message, so the only envelope that a router opens is Broadcast"
+                            ? "the only envelopes that a router opens are Broadcast and ConsistentHashableEnvelope"
                             : "Swell starts and stops the replicas, so a router takes no commands that change them; use swell scale");
             return;
         }
@@ -192,13 +208,28 @@ public final class SpawnedRouter extends MessageSource {
             refuse(message, sender, "its router was told to stop before it");
             return;
         }
+        Object content =
+                message instanceof ConsistentHashableEnvelope envelope && !isBroadcast ? envelope.message() : message;
         long key;
         try {
-            key = orderKey == null || isBroadcast ? MessageKeys.NONE : MessageKeys.forOrder(orderKey.apply(message));
+            key = isBroadcast ? MessageKeys.NONE : keyOf(message, content);
         } catch (RuntimeException e) {
-            refuse(message, sender, "the function for its key has thrown " + e);
+            refuse(message, sender, "its key cannot be read: " + e);
             return;
         }
-        send(message, sender, isBroadcast, key);
+        send(content, sender, isBroadcast, key);
+    }
+
+    private long keyOf(Object message, Object content) {
+        if (orderKey != null) {
+            return MessageKeys.forOrder(orderKey.apply(content));
+        }
+        return hasHashKey(message) ? HashKeys.of((ConsistentHashable) message, system) : MessageKeys.NONE;
+    }
+
+    /** Whether it goes to the actor of its key. A typed router of Akka's ignores a key that the message itself has. */
+    boolean hasHashKey(Object message) {
+        return orderKey == null
+                && (isClassic ? message instanceof ConsistentHashable : message instanceof ConsistentHashableEnvelope);
     }
 }

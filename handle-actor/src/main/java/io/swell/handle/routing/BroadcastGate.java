@@ -5,7 +5,7 @@ import io.swell.shared.protocol.routes.BroadcastHold;
 import java.util.OptionalLong;
 
 /**
- * Keeps a broadcast from the actors until the routes say that the controller {@linkplain BroadcastHold holds} them. If that takes too long,
+ * Keeps a broadcast, or a message with a hash key, from the actors until the routes say that the controller {@linkplain BroadcastHold holds} them. If that takes too long,
  * the running actors get it. Their hosts report that, so the controller then holds those.
  */
 final class BroadcastGate {

@@ -9,6 +9,7 @@ import io.swell.handle.queue.MessageOrder;
 import io.swell.handle.queue.ReadyMessages;
 import io.swell.handle.queue.RoutedMessage;
 import io.swell.handle.queue.Run;
+import io.swell.handle.replicas.KeyedChoice;
 import io.swell.handle.replicas.ReplicaLoad;
 import io.swell.handle.replicas.Window;
 import io.swell.handle.statistics.CallEvent;
@@ -253,10 +254,12 @@ final class MessageBacklog {
         return lastBroadcast;
     }
 
-    /** Whether a broadcast has not found its first replica yet. */
-    boolean hasBroadcast() {
+    /** Whether a broadcast has not found its first replica yet, or a message with a hash key waits for the actors to be held. */
+    boolean needsHold() {
         Attempt first = head();
-        return first != null && first.call().number() <= lastBroadcast;
+        return first != null
+                && (first.call().number() <= lastBroadcast
+                        || first.call().run().first().hasHashKey());
     }
 
     /** The waiting messages that only a local actor can take, with those that they hold up. */
@@ -330,7 +333,9 @@ final class MessageBacklog {
                 ongoing.fail(first, new Expired(ongoing.deployment, call.timeout(), false, Shedding.WHY), now);
             } else {
                 call.setAtGate(isHeldBack(call.run().first(), now));
-                return;
+                if (!call.run().first().hasHashKey() || !giveToItsActor(first, now)) {
+                    return;
+                }
             }
         }
         shedding.caughtUp();
@@ -343,7 +348,32 @@ final class MessageBacklog {
             return gate.isClosed(ongoing.replicas(), now)
                     || (!keys.waiting().isEmpty() && keys.waiting().getFirst().number < first.number);
         }
-        return lost.holdsBack(first);
+        return first.hasHashKey() || lost.holdsBack(first);
+    }
+
+    /**
+     * Makes the actor of its key the keeper of the head, as for the copy of a broadcast. So a busy actor holds up no message for another
+     * one, unless very many wait. Returns whether there is room for a new head.
+     */
+    private boolean giveToItsActor(Attempt first, long now) {
+        RoutedMessage message = first.call().run().first();
+        int ahead = ongoing.attempts.queue().size() - 1;
+        ReplicaLoad actor = gate.isClosed(ongoing.replicas(), now) || ahead >= StayingMessages.MOST_WAITING
+                ? null
+                : KeyedChoice.homeOf(message.key(), ongoing.replicas().replicas());
+        if (actor == null) {
+            return false;
+        }
+        head = null;
+        Rejected why = Admission.refusalOf(message, ahead, ongoing, dispatcher.memory, now);
+        if (why == null) {
+            first.call().setAtGate(false);
+            first.call().addressTo(actor);
+            order.keepOutOfOrder(first, actor);
+        } else {
+            ongoing.fail(first, why, now);
+        }
+        return true;
     }
 
     private @Nullable Attempt nextHead(long now) {

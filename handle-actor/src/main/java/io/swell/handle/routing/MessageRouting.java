@@ -290,7 +290,8 @@ public final class MessageRouting {
         } else if (whyItStays != null) {
             backlog.staying.keeperEnded(waiting, whyItStays, now);
         } else if (waiting.call().addressee() != null) {
-            String why = "replica " + keeper.replica() + " has ended before it got this broadcast";
+            String why =
+                    "replica " + keeper.replica() + " has ended before it got this message, which was for it alone";
             ongoing.fail(waiting, new NotRunning(ongoing.deployment, why), now);
         } else if (others.share() > 0
                 ? !passOn(waiting, now)
@@ -330,6 +331,7 @@ public final class MessageRouting {
     private boolean passOn(Attempt waiting, long now) {
         if (waiting.call().number() < latestAtOthers
                 || waiting.call().addressee() != null
+                || waiting.call().run().first().hasHashKey()
                 || waiting.call().whyItStays() != null) {
             return false;
         }

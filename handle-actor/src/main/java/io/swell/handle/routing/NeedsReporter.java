@@ -37,7 +37,7 @@ final class NeedsReporter {
     void reportIfDue(long now) {
         StayingMessages staying = backlog.staying;
         boolean hasBroadcast =
-                backlog.hasBroadcast() && !ongoing.replicas().limits().routing().statelessBroadcasts();
+                backlog.needsHold() && !ongoing.replicas().limits().routing().statelessBroadcasts();
         int queued = backlog.stayingQueued(now);
         boolean hasStaying = queued > 0 || staying.found() != reportedStays;
         Unseen unseen = unseen();

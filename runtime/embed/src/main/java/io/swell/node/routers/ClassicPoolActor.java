@@ -54,11 +54,7 @@ final class ClassicPoolActor extends RouterActor {
             case Terminated ended -> pool.actorHasEnded(ended.getActor());
             case End _ -> pool.end(sender());
             case Broadcast all -> pool.broadcast(all.message(), sender());
-            case ConsistentHashingRouter.ConsistentHashableEnvelope keyed ->
-                pool.refuse(
-                        keyed,
-                        sender(),
-                        "any actor may get any message, so keep Akka's consistent-hashing-pool for messages with a key");
+            case ConsistentHashingRouter.ConsistentHashableEnvelope keyed -> pool.send(keyed, sender());
             case RouterEnvelope envelope -> pool.send(envelope.message(), sender());
             case GetRoutees _ -> sender().tell(routees(), self());
             case AdjustPoolSize adjust -> pool.adjust(adjust.change());

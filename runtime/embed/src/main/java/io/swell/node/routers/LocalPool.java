@@ -20,6 +20,7 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.protocol.hosts.LocalPoolHold;
 import io.swell.shared.protocol.routes.LocalPoolLimits;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -53,6 +54,7 @@ final class LocalPool {
             DeploymentConfig deployment,
             int size,
             boolean hasResizer,
+            boolean isClassic,
             @Nullable Function<Object, ?> orderKey,
             Function<RouteeFamily, PoolRoutee> spawn) {}
 
@@ -73,6 +75,8 @@ final class LocalPool {
 
     private enum Kind {
         MESSAGE,
+        /** It goes to the actor of its hash key. */
+        HASHED,
         BROADCAST,
 
         /** A broadcast after which the pool ends. */
@@ -139,6 +143,7 @@ final class LocalPool {
                                 config.autoscaling().hasWrittenMaximum()
                                         ? config.autoscaling().maxReplicas()
                                         : 0),
+                plan.isClassic(),
                 plan.orderKey(),
                 new OfHandle(self),
                 node.node(),
@@ -190,7 +195,7 @@ final class LocalPool {
     }
 
     void send(Object message, ActorRef sender) {
-        take(new Letter(Kind.MESSAGE, message, sender));
+        take(new Letter(link.hasHashKey(message) ? Kind.HASHED : Kind.MESSAGE, message, sender));
     }
 
     void broadcast(Object message, ActorRef sender) {
@@ -223,7 +228,7 @@ final class LocalPool {
             Letter next = behindStarts.remove();
             if (phase != Phase.OPEN) {
                 take(next);
-            } else if (next.kind() == Kind.MESSAGE) {
+            } else if (next.kind() == Kind.MESSAGE || next.kind() == Kind.HASHED) {
                 link.send(next.message(), next.sender());
             } else {
                 link.broadcast(next.message(), next.sender());
@@ -236,16 +241,21 @@ final class LocalPool {
         }
     }
 
-    /** A broadcast waits only for the replicas, which start at once. An actor that is slow to start gets it when it is ready. */
+    /** A broadcast, or a message with a hash key, waits only for the replicas, which start at once. An actor that is slow to start gets it when it is ready. */
     private boolean isReadyFor(Letter letter) {
         if (letter.kind() == Kind.MESSAGE || phase != Phase.OPEN) {
             return true;
         }
-        if (!hasStatelessBroadcasts && !(letter.message() instanceof PoisonPill || letter.message() instanceof Kill)) {
+        boolean carriesState = letter.kind() == Kind.HASHED
+                || (!hasStatelessBroadcasts
+                        && !(letter.message() instanceof PoisonPill || letter.message() instanceof Kill));
+        if (carriesState && size.hold() != LocalPoolHold.BROADCAST) {
             size.holdForBroadcast(actors.size());
             resize(0);
         }
-        actors.values().forEach(PoolRoutee::takeMessagesNow);
+        if (letter.kind() != Kind.HASHED || !starting.isEmpty()) {
+            actors.values().forEach(PoolRoutee::takeMessagesNow);
+        }
         return starting.isEmpty();
     }
 

@@ -48,7 +48,7 @@ final class LocalPoolSize {
         ended += hasResizer ? 0 : 1;
     }
 
-    /** To be called before each broadcast that carries state. The first one fixes the number of actors, at a written maximum. */
+    /** To be called before each broadcast that carries state, and each message with a hash key. The first one fixes the number of actors, at a written maximum. */
     void holdForBroadcast(int present) {
         if (held.isEmpty()) {
             held = OptionalInt.of(limits.isMostWritten() ? limits.most() : Math.max(1, present + ended));

@@ -23,6 +23,7 @@ import akka.routing.RouterConfig;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.swell.Swell;
+import io.swell.handle.RouterOptions;
 import io.swell.handle.router.SpawnedRouter;
 import io.swell.node.NodeMain;
 import io.swell.node.NodeRoles;
@@ -321,7 +322,7 @@ public final class ReplacedPools implements Extension {
             return Swell.node(system)
                     .actor(deployment, Object.class, routees)
                     .start()
-                    .router(deployment, Object.class);
+                    .classicRouter(deployment, RouterOptions.defaults());
         }));
     }
 

@@ -220,6 +220,7 @@ public final class SwellPool extends PoolBase {
                                 config,
                                 size,
                                 akkas.resizer().isDefined(),
+                                true,
                                 orderKey,
                                 family -> family.spawn(pool, placed))),
                 pool.self());

@@ -128,7 +128,12 @@ public final class TypedPool<M> extends PoolRouter<M> {
         return serve(pools.local(
                         classic,
                         new LocalPool.Plan(
-                                config, size, false, keyOfAnyMessage(), family -> family.spawn(context, actor, props))))
+                                config,
+                                size,
+                                /* hasResizer= */ false,
+                                /* isClassic= */ false,
+                                keyOfAnyMessage(),
+                                family -> family.spawn(context, actor, props))))
                 .unsafeCast();
     }
 

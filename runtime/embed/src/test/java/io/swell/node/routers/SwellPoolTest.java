@@ -247,7 +247,7 @@ class SwellPoolTest {
         dead.ignoreMsg(
                 letter -> !((DeadLetter) letter).recipient().path().parent().equals(pool.path()));
         node.eventStream().subscribe(dead.getRef(), DeadLetter.class);
-        List<Object> refused = List.of(new AdjustPoolSize(-1), new ConsistentHashableEnvelope("name", 1));
+        List<Object> refused = List.of(new AdjustPoolSize(-1), new ConsistentHashableEnvelope("name", null));
 
         refused.forEach(message -> pool.tell(message, ActorRef.noSender()));
 
