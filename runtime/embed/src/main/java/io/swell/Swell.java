@@ -9,6 +9,7 @@ import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.PoolRouter;
+import akka.pattern.StatusReply;
 import akka.routing.Pool;
 import akka.routing.RoundRobinPool;
 import com.typesafe.config.Config;
@@ -17,9 +18,11 @@ import io.swell.handle.ActorHandle;
 import io.swell.handle.CallOptions;
 import io.swell.handle.DeploymentHandle;
 import io.swell.handle.RouterOptions;
+import io.swell.handle.StreamStage;
 import io.swell.handle.calls.SpawnedHandle;
 import io.swell.handle.router.RouterGroups;
 import io.swell.handle.router.SpawnedRouter;
+import io.swell.handle.router.StagePlan;
 import io.swell.node.Libraries;
 import io.swell.node.PodDefaults;
 import io.swell.node.ProcessParts;
@@ -71,6 +74,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -392,14 +396,59 @@ public final class Swell implements Extension, AutoCloseable {
     }
 
     private <M> Behavior<M> router(String deployment, Class<M> messageType, RouterOptions options, boolean isClassic) {
-        DeploymentId checked = new DeploymentId(deployment);
         Objects.requireNonNull(options, "the options must not be null");
-        WebStarter.refuse("a client of " + deployment);
-        ActorProtocol.declare(messageType, PayloadFormat.get(node.system()));
-        parts.handlers().noteHandle(checked, messageType, Object.class);
+        DeploymentId checked = declareMessages(deployment, messageType);
         Registrations registrations = Registrations.get(node.system());
         return SpawnedRouter.create(
                 routers, checked, options, isClassic, message -> registrations.isStopMessage(checked, message));
+    }
+
+    private DeploymentId declareMessages(String deployment, Class<?> messageType) {
+        DeploymentId checked = new DeploymentId(deployment);
+        WebStarter.refuse("a client of " + deployment);
+        ActorProtocol.declare(messageType, PayloadFormat.get(node.system()));
+        parts.handlers().noteHandle(checked, messageType, Object.class);
+        return checked;
+    }
+
+    /**
+     * A stage for a stream, in place of {@code ActorFlow.ask}. Its messages travel as a {@linkplain #router router}'s do.
+     *
+     * @param deployment whose actor {@link NodeBuilder#actor} has registered
+     * @param message makes the message for an element and a {@code replyTo}
+     */
+    @SuppressWarnings("unchecked") // as unchecked as the reply to any ask
+    public <I, M, O> StreamStage<I, O> stage(
+            String deployment, Class<M> messageType, BiFunction<I, ActorRef<O>, M> message) {
+        return stage(deployment, messageType, message, reply -> (O) reply);
+    }
+
+    /** The same in place of {@code ActorFlow.askWithStatus}: it emits the value of a success, and an error fails its element. */
+    @SuppressWarnings("unchecked") // as above
+    public <I, M, O> StreamStage<I, O> stageWithStatus(
+            String deployment, Class<M> messageType, BiFunction<I, ActorRef<StatusReply<O>>, M> message) {
+        return stage(deployment, messageType, message, reply -> ((StatusReply<O>) reply).getValue());
+    }
+
+    private <I, R, O> StreamStage<I, O> stage(
+            String deployment,
+            Class<?> messageType,
+            BiFunction<I, ActorRef<R>, ?> message,
+            Function<Object, O> result) {
+        Objects.requireNonNull(message, "the function must not be null");
+        StagePlan.Target target = new StagePlan.Target(
+                routers,
+                node,
+                declareMessages(deployment, messageType),
+                CurrentReplica.actor().orElse(null),
+                settings.handle().requestTimeout());
+        return new StreamStage<>(new StagePlan<>(
+                target,
+                (I element, ActorRef<Object> to) -> message.apply(element, to.narrow()),
+                result,
+                null,
+                null,
+                null));
     }
 
     /**

@@ -318,6 +318,11 @@ public final class Autoscaler {
         }
     }
 
+    /** The load that comes with this news causes the decision. */
+    public void observeSaturatedStream(DeploymentId deployment, long nowMicros) {
+        ifDeployed(deployment, scaler -> scaler.account().streamIsSaturated(nowMicros));
+    }
+
     /** Only the status shows these requests. They cause no decision. */
     public void observeUnexplained(Unexplained found, long nowMicros) {
         ifDeployed(found.deployment(), scaler -> scaler.account().misses().take(found, nowMicros));

@@ -24,13 +24,13 @@ class HomeActorsTest {
 
     private static PlayedHosts sends(PlayedHosts cluster, ProcessId... homes) {
         for (ProcessId home : homes) {
-            cluster.needs.put(home, new RouterNeeds(TAX, false, Staying.SERVED, 0, RouterNeeds.Unseen.NONE));
+            cluster.needs.put(home, new RouterNeeds(TAX, false, Staying.SERVED, 0, RouterNeeds.Unseen.NONE, false));
         }
         return cluster;
     }
 
     private static PlayedHosts queues(PlayedHosts cluster, ProcessId home, Staying state, int messages) {
-        cluster.needs.put(home, new RouterNeeds(TAX, false, state, messages, RouterNeeds.Unseen.NONE));
+        cluster.needs.put(home, new RouterNeeds(TAX, false, state, messages, RouterNeeds.Unseen.NONE, false));
         cluster.queued += messages;
         return cluster;
     }

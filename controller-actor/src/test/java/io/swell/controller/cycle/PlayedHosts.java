@@ -194,7 +194,8 @@ final class PlayedHosts implements Effects {
     }
 
     PlayedHosts announceBroadcast() {
-        cycle.take(A, new RouterNeeds(TAX, true, RouterNeeds.Staying.NONE, 0, RouterNeeds.Unseen.NONE), micros());
+        cycle.take(
+                A, new RouterNeeds(TAX, true, RouterNeeds.Staying.NONE, 0, RouterNeeds.Unseen.NONE, false), micros());
         return this;
     }
 

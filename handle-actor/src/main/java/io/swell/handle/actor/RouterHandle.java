@@ -14,6 +14,7 @@ import io.swell.handle.routing.MessageRouting;
 import io.swell.handle.routing.OngoingRequests;
 import io.swell.handle.routing.RequestDispatcher;
 import io.swell.handle.routing.Seats;
+import io.swell.handle.routing.StreamLoad;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.trace.CallContext;
@@ -31,6 +32,8 @@ public final class RouterHandle {
     sealed interface Command extends HandleCommand.Local
             permits Pass,
                     Finish,
+                    StreamLook,
+                    StreamEnded,
                     Undeliverable,
                     CaughtUp,
                     BacklogTransfer.Searched,
@@ -47,6 +50,12 @@ public final class RouterHandle {
 
     /** Asks to run the action once the router's earlier messages have ended. */
     public record Finish(RoutedMessage.Source router, Runnable action) implements Command {}
+
+    /** See {@link StreamLoad}. */
+    public record StreamLook(StreamLoad stream, StreamLoad.Hindrance hindrance, long remaining)
+            implements Command, DeadLetterSuppression {}
+
+    public record StreamEnded(StreamLoad stream) implements Command, DeadLetterSuppression {}
 
     /** A message that only has to be counted as failed. */
     public record Undeliverable(RoutedMessage message, RequestOutcome.Failure why) implements Command {}
@@ -135,6 +144,11 @@ public final class RouterHandle {
                 takeArrivals(refusal, now);
             }
             case Finish finish -> finish.router().afterLastMessage(finish.action());
+            case StreamLook look -> routing.review(look.stream(), look.hindrance(), look.remaining(), now);
+            case StreamEnded ended -> {
+                takeArrivals(refusal, now);
+                routing.withdraw(ended.stream(), now);
+            }
             case Undeliverable it -> routing.fail(it.message(), it.why(), now);
             case CaughtUp caughtUp -> onCaughtUp(caughtUp.order());
             case BacklogTransfer.Searched result -> {

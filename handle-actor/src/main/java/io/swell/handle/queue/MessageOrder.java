@@ -174,6 +174,12 @@ public final class MessageOrder {
         return stranded;
     }
 
+    /** The waiting messages that have keepers, or are homeless. */
+    public List<Attempt> waitingAgain() {
+        return Stream.concat(homeless.stream(), tracks.values().stream().flatMap(track -> track.kept.stream()))
+                .toList();
+    }
+
     /** The oldest waiting message that the replica keeps; null for none. */
     public @Nullable Attempt firstKeptAt(ReplicaLoad replica) {
         Track track = tracks.get(replica.replica());

@@ -20,6 +20,11 @@ public sealed class RoutedMessage {
         /** Its messages in the {@link KeyLines}. */
         public int behindKeys;
 
+        /** Its future messages that have been counted as arrivals, and those of them that count as queued; see {@code StreamLoad}. */
+        public int foretold;
+
+        public int foretoldQueued;
+
         /** Its {@code StayingMessages} that wait. */
         public int staying;
 
@@ -153,6 +158,11 @@ public sealed class RoutedMessage {
     public RoutedMessage releasing(@Nullable Runnable atItsEnd) {
         release = atItsEnd;
         return this;
+    }
+
+    /** What {@link #releasing} has set. */
+    public @Nullable Runnable release() {
+        return release;
     }
 
     public Object content() {

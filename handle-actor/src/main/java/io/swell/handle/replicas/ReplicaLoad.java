@@ -142,7 +142,8 @@ public final class ReplicaLoad {
         return isPulling;
     }
 
-    private int limit(int slots) {
+    /** The messages that this process may have open at it. */
+    public int limit(int slots) {
         Window present = window;
         return Math.min(
                 present.limit(slots), isPulling ? Math.max(1, present.pace().lanes()) : Integer.MAX_VALUE);

@@ -44,6 +44,10 @@ public final class RouterGroup {
     public final RouterTraits traits;
     public final Set<akka.actor.ActorRef> routers = ConcurrentHashMap.newKeySet();
     public final HandleLink link;
+
+    /** Guarded by its {@link RouterGroups}. */
+    int streams;
+
     private final TraceLimit warnings = new TraceLimit();
     private final Supplier<@Nullable NestedCall> nest = this::nest;
 

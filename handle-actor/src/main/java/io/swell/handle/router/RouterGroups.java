@@ -15,8 +15,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** Gives a node's routers one handle for each deployment, options and owning replica, and closes it after its last router. Thread-safe. */
+/** Gives a node's routers and streams one handle for each deployment, options and owning replica, and closes it after its last user. Thread-safe. */
 public final class RouterGroups {
 
     private final LastingNode node;
@@ -30,14 +31,25 @@ public final class RouterGroups {
     }
 
     synchronized RouterGroup join(ActorRef<?> router, DeploymentId deployment, RouterOptions options) {
+        RouterGroup group = groupOf(deployment, options, router);
+        group.routers.add(Adapter.toClassic(router));
+        return group;
+    }
+
+    /** @param creator the replica whose code has made the stream's stage; null for none */
+    synchronized RouterGroup joinAsStream(DeploymentId deployment, @Nullable ActorRef<?> creator) {
+        RouterGroup group = groupOf(deployment, RouterOptions.defaults(), creator);
+        group.streams++;
+        return group;
+    }
+
+    private RouterGroup groupOf(DeploymentId deployment, RouterOptions options, @Nullable ActorRef<?> user) {
         RouterTraits traits = new RouterTraits(
                 deployment,
                 Nanos.of(Objects.requireNonNullElse(options.timeout, ChronoUnit.FOREVER.getDuration())),
                 options.key,
-                NestedCalls.of(node.system()).registerHandle(router));
-        RouterGroup group = groups.computeIfAbsent(traits, first -> new RouterGroup(first, node, newHandle));
-        group.routers.add(Adapter.toClassic(router));
-        return group;
+                user == null ? null : NestedCalls.of(node.system()).registerHandle(user));
+        return groups.computeIfAbsent(traits, first -> new RouterGroup(first, node, newHandle));
     }
 
     /** A reply of this deployment has arrived, and cannot be read. */
@@ -49,7 +61,18 @@ public final class RouterGroups {
     }
 
     synchronized void leave(ActorRef<?> router, RouterGroup group) {
-        if (group.routers.remove(Adapter.toClassic(router)) && group.routers.isEmpty()) {
+        if (group.routers.remove(Adapter.toClassic(router))) {
+            closeIfUnused(group);
+        }
+    }
+
+    synchronized void leaveAsStream(RouterGroup group) {
+        group.streams--;
+        closeIfUnused(group);
+    }
+
+    private void closeIfUnused(RouterGroup group) {
+        if (group.routers.isEmpty() && group.streams == 0) {
             groups.remove(group.traits);
             group.link.close();
         }

@@ -124,19 +124,36 @@ final class MessageBacklog {
         }
         ongoing.acceptMessages(messages.size());
         int ready = 0;
+        int arrivals = 0;
         for (RoutedMessage message : messages) {
             number(message, arrivedNanos);
             message.nesting = nesting;
             if (!message.hasOrderKey() || keys.acquire(message)) {
                 behindHead.append(message);
                 ready++;
+                arrivals += isArrival(message, now) ? 1 : 0;
             } else {
                 admitBehindKey(message, now);
             }
         }
         lastInCycle = nesting != null && nesting.chain().spareSlots() > 0 ? lastNumber : lastInCycle;
         unadmitted = Math.min(size(), unadmitted + ready);
-        ongoing.countArrivals(ready, now);
+        ongoing.countArrivals(arrivals, now);
+    }
+
+    /** For a message that is load from now on. False if its stream has foretold it, and it is counted now. */
+    private boolean isArrival(RoutedMessage message, long now) {
+        RoutedMessage.Source sender = message.source;
+        if (sender.foretold == 0) {
+            return true;
+        }
+        sender.foretold--;
+        if (sender.foretoldQueued > 0) {
+            sender.foretoldQueued--;
+        } else {
+            ongoing.countQueued(1, now);
+        }
+        return false;
     }
 
     private void admitBehindKey(RoutedMessage message, long now) {
@@ -171,8 +188,10 @@ final class MessageBacklog {
 
     private void takeInUnlocked(long now) {
         if (!unlocked.isEmpty()) {
-            unlocked.forEach(message -> insert(message, now));
-            ongoing.countArrivals(unlocked.size(), now);
+            for (RoutedMessage message : unlocked) {
+                insert(message, now);
+                ongoing.countArrivals(isArrival(message, now) ? 1 : 0, now);
+            }
             unlocked.clear();
         }
     }
@@ -549,6 +568,30 @@ final class MessageBacklog {
                             "its replica gave it back, and another process has taken the later messages"),
                     now);
         }
+    }
+
+    /** Ends the messages of this sender that wait. */
+    void withdraw(RoutedMessage.Source sender, RequestOutcome.Failure why, long now) {
+        keys.waiting().stream().filter(it -> it.source == sender).toList().forEach(it -> failBehindKey(it, why, now));
+        takeInUnlocked(now);
+        Attempt first = head();
+        if (first != null) {
+            putBack(first, now);
+        }
+        if (sender.waiting > 0) {
+            behindHead
+                    .removeAll(it -> it.source == sender)
+                    .forEach(it -> ongoing.failMessages(callOf(List.of(it)), why, false, now));
+        }
+        order.waitingAgain().stream()
+                .filter(run -> run.call().run().messages().stream().allMatch(it -> it.source == sender))
+                .forEach(run -> ongoing.fail(run, why, now));
+    }
+
+    /** The messages of this sender that wait for an actor, and have never been sent. */
+    int readyOf(RoutedMessage.Source sender) {
+        Attempt first = head();
+        return sender.waiting + (first != null && first.call().run().first().source == sender ? 1 : 0);
     }
 
     /** Fails the messages behind the head. */

@@ -137,6 +137,22 @@ public final class MessageRouting {
         }
     }
 
+    /** See {@link StreamLoad#review}. */
+    public void review(StreamLoad stream, StreamLoad.Hindrance hindrance, long remaining, long now) {
+        if (stream.review(hindrance, remaining, backlog.readyOf(stream.source), ongoing, now)) {
+            needs.streamIsSaturated();
+        }
+    }
+
+    /** The stream has ended. Its waiting messages do too, and those that an actor has run on. */
+    public void withdraw(StreamLoad stream, long now) {
+        review(stream, StreamLoad.Hindrance.IDLE, StreamLoad.UNKNOWN, now);
+        if (stream.source.open > 0) {
+            backlog.withdraw(stream.source, new RequestOutcome.Cancelled(ongoing.deployment, false), now);
+            dispatcher.slotFreed(now);
+        }
+    }
+
     /** Counts and ends a new message that no actor may get. */
     public void fail(RoutedMessage message, Failure why, long now) {
         backlog.number(message, now);

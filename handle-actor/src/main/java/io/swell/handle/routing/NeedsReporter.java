@@ -27,10 +27,16 @@ final class NeedsReporter {
     private long reportedNanos;
     private long reportedStays;
     private long reportedNumber;
+    private boolean hasSaturatedStream;
 
     NeedsReporter(OngoingRequests ongoing, MessageBacklog backlog) {
         this.ongoing = ongoing;
         this.backlog = backlog;
+    }
+
+    /** See {@link StreamLoad}. It holds for the next report. */
+    void streamIsSaturated() {
+        hasSaturatedStream = true;
     }
 
     /** To be called after each event. */
@@ -41,10 +47,10 @@ final class NeedsReporter {
         int queued = backlog.stayingQueued(now);
         boolean hasStaying = queued > 0 || staying.found() != reportedStays;
         Unseen unseen = unseen();
-        if (!hasBroadcast && !hasStaying && unseen == Unseen.NONE) {
+        if (!hasBroadcast && !hasStaying && !hasSaturatedStream && unseen == Unseen.NONE) {
             return;
         }
-        boolean isPressing = hasBroadcast || hasStaying || unseen == Unseen.WITHOUT_POOL;
+        boolean isPressing = hasBroadcast || hasStaying || hasSaturatedStream || unseen == Unseen.WITHOUT_POOL;
 
         RouterNeeds last = reported;
         if (last == null
@@ -54,7 +60,13 @@ final class NeedsReporter {
                 || (staying.lackActor() && last.staying() != Staying.WITHOUT_ACTOR)
                 || queued > GROWTH * last.stayingQueued()) {
             reported = new RouterNeeds(
-                    ongoing.deployment, hasBroadcast, hasStaying ? state(queued, now) : Staying.NONE, queued, unseen);
+                    ongoing.deployment,
+                    hasBroadcast,
+                    hasStaying ? state(queued, now) : Staying.NONE,
+                    queued,
+                    unseen,
+                    hasSaturatedStream);
+            hasSaturatedStream = false;
             reportedNumber = backlog.lastNumber();
             reportedNanos = now;
             reportedStays = staying.found();

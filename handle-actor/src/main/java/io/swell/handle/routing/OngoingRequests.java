@@ -168,6 +168,11 @@ public final class OngoingRequests {
         meter.queued(nowNanos, messages);
     }
 
+    /** So many more messages count as queued, or fewer, without having arrived or ended now. */
+    void countQueued(int more, long nowNanos) {
+        meter.repeated(nowNanos, more);
+    }
+
     /** A local actor has taken a quick message out of the backlog. */
     void takenQuickly(long nowNanos) {
         meter.assigned(nowNanos, false);

@@ -1,8 +1,10 @@
 package io.swell.handle.size;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.Adapter;
 import io.swell.handle.queue.WaitingMemory.Part;
 import io.swell.handle.queue.WaitingMemory.Size;
+import io.swell.shared.transport.ReplyRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -91,9 +93,21 @@ public final class RequestSize {
     }
 
     private static boolean isLocalActor(Object value) {
-        return (value instanceof ActorRef<?> typed && typed.path().address().hasLocalScope())
-                || (value instanceof akka.actor.ActorRef classic
-                        && classic.path().address().hasLocalScope());
+        Object ref = value instanceof ActorRef<?> typed ? classicOf(typed) : value;
+        // The path of a ReplyRef costs an ask.
+        return ref instanceof ReplyRef
+                || (ref instanceof akka.actor.ActorRef classic
+                        && classic.path().address().hasLocalScope())
+                || (ref instanceof ActorRef<?> other && other.path().address().hasLocalScope());
+    }
+
+    /** A reference of a test kit has no classic one. */
+    private static Object classicOf(ActorRef<?> typed) {
+        try {
+            return Adapter.toClassic(typed);
+        } catch (UnsupportedOperationException _) {
+            return typed;
+        }
     }
 
     private boolean isOnPath(Object value) {

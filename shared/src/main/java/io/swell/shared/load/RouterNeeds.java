@@ -11,9 +11,15 @@ import io.swell.shared.id.DeploymentId;
  * @param staying the state of the messages that cannot leave the process
  * @param stayingQueued how many of those wait
  * @param unseen whether messages have gone to actors whose work Swell cannot see
+ * @param isSaturated whether a stream would send more if the actors took more
  */
 public record RouterNeeds(
-        DeploymentId deployment, boolean hasBroadcast, Staying staying, int stayingQueued, Unseen unseen) {
+        DeploymentId deployment,
+        boolean hasBroadcast,
+        Staying staying,
+        int stayingQueued,
+        Unseen unseen,
+        boolean isSaturated) {
 
     /** From the least pressing on. */
     public enum Staying {
@@ -52,6 +58,7 @@ public record RouterNeeds(
                 hasBroadcast || other.hasBroadcast,
                 staying.compareTo(other.staying) > 0 ? staying : other.staying,
                 Math.max(stayingQueued, other.stayingQueued),
-                unseen.compareTo(other.unseen) > 0 ? unseen : other.unseen);
+                unseen.compareTo(other.unseen) > 0 ? unseen : other.unseen,
+                isSaturated || other.isSaturated);
     }
 }

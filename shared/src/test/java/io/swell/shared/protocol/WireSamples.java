@@ -193,7 +193,8 @@ final class WireSamples {
                                         true,
                                         RouterNeeds.Staying.OVERDUE,
                                         12,
-                                        RouterNeeds.Unseen.WITHOUT_POOL)))),
+                                        RouterNeeds.Unseen.WITHOUT_POOL,
+                                        true)))),
                 new ControllerCommand.SayGoodbye(PROCESS),
                 new ControllerCommand.TermRefused(new Term(3, -17)),
                 new ControllerCommand.HostReport(

@@ -16,7 +16,7 @@ import java.util.Locale;
  *
  * <pre>
  * need     so many that the last open message begins in time ({@link Patience})
- *          at least those for the usual peak of open messages
+ *          at least those for the usual peak of open messages, and twice the busy ones for a saturated stream
  * ceiling  the lowest of {@link ActorLimits}: throughput, processors, room, callee, harm and failures
  * target   the highest need of 30 s, or of a written keep-after-peak
  * </pre>
@@ -213,7 +213,10 @@ public final class ActorSizing {
         boolean hasWindows = account.calls().haveWindows();
         double usualBusy = Math.min(busy, meanBusy);
         boolean mayGrow = hasWindows || (totals.queued() > 0 && startsQuickly() && !isAtCeiling(account));
-        int forWaiting = mayGrow ? Math.max(forOverdue, forOpen(totals)) : 0;
+        int forStream = account.hasSaturatedStream() && totals.queued() > 0 && actor.seconds() >= QUICK_SECONDS
+                ? WholeReplicas.up(2 * busy)
+                : 0;
+        int forWaiting = mayGrow ? Math.max(Math.max(forOverdue, forStream), forOpen(totals)) : 0;
         mostOpen.add(totals.queued() + totals.working(), now);
         int forUsual = hasWindows ? forUsualPeak(usualBusy) : 0;
         int wanted = Math.max(1, Math.max(forWaiting, forUsual));

@@ -73,6 +73,7 @@ public final class LoadAccount {
     private boolean isCatchingUp;
     private boolean lacksProcess;
     private int replicas;
+    private long saturatedUntilMicros = Long.MIN_VALUE;
     private double requestsOfReplica;
     private long reportedUntilMicros = Long.MAX_VALUE;
 
@@ -162,6 +163,15 @@ public final class LoadAccount {
 
     public boolean hasBacklog() {
         return hasBacklog;
+    }
+
+    /** A stream would send more if the actors took more. Its handle repeats that every second. */
+    public void streamIsSaturated(long nowMicros) {
+        saturatedUntilMicros = nowMicros + LONGEST_STEP_MICROS;
+    }
+
+    public boolean hasSaturatedStream() {
+        return latestOfActors != null && latestOfActors().atMicros() < saturatedUntilMicros;
     }
 
     /** Whether a further replica needs no further node: the deployment is a small one among others, and reserves only what it uses. */
