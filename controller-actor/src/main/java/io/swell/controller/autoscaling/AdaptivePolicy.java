@@ -8,6 +8,7 @@ import io.swell.controller.autoscaling.adaptive.Hold;
 import io.swell.controller.autoscaling.adaptive.Interval;
 import io.swell.controller.autoscaling.adaptive.Interval.Pace;
 import io.swell.controller.autoscaling.adaptive.Nouns;
+import io.swell.controller.autoscaling.adaptive.StandingQueue;
 import io.swell.controller.load.WholeReplicas;
 import io.swell.controller.load.account.ChainLoad;
 import io.swell.controller.load.account.LoadAccount;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Actors with windows follow {@link ActorSizing} instead, at each report. The forecast then only says how many of them get nodes, and how
  * many must run ahead of the load since they compute, start slowly or reserve much. Other replicas that start quickly keep the forecast,
- * and get those of {@link ActorSizing} for a queue, but no nodes for them. The nodes for a batch follow {@link BatchSizing}.
+ * and get those of {@link ActorSizing} for a queue, but no nodes for them. The nodes for a batch follow {@link BatchSizing}, and those for senders that wait follow {@link StandingQueue}.
  *
  * <p>From zero replicas, it starts as many as the rate needs at the cost that it last measured, or one if no request has ever run.
  */
@@ -50,6 +51,8 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
     /** Replicas for unproven slots stay until their throughput is measured. Their removal then shows whether calls wait for a lock. */
     private final Hold bridging = new Hold(20);
 
+    private final StandingQueue standing = new StandingQueue();
+
     /** As of the latest {@link #watch}. */
     private Facts facts = Facts.ofSlots(1);
 
@@ -57,7 +60,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
     /** Null unless the replicas have windows, or start quickly and have had a queue. */
     private @Nullable ActorSizing actors;
 
-    /** Null unless a batch is under way, or has just ended. */
+    /** Null unless a batch is under way or has just ended, or nodes are tried for a standing queue. */
     private @Nullable BatchSizing batch;
 
     private boolean hasWindows;
@@ -311,7 +314,8 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
     }
 
     private void sizeBatch(AdaptiveSizing its, Interval interval, AutoscalingContext context) {
-        if (!its.hasBatch()) {
+        double tried = standing.observe(interval, (int) context.liveOngoing(), facts, its.nodeStartSeconds());
+        if (!its.hasBatch() && tried == 0) {
             batch = null;
             return;
         }
@@ -327,7 +331,8 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
                 areLight,
                 actors == null ? 1 : actors.slots(),
                 actors != null && actors.startsQuickly(),
-                account().queueAge().oldestSeconds(context.nowMicros()));
+                account().queueAge().oldestSeconds(context.nowMicros()),
+                tried);
         batch = batch == null ? new BatchSizing(situation) : batch;
         batch.observe(interval, facts, its, situation);
     }

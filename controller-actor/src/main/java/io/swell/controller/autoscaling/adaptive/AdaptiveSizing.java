@@ -210,7 +210,7 @@ public final class AdaptiveSizing {
         return cost.isCold();
     }
 
-    double nodeStartSeconds() {
+    public double nodeStartSeconds() {
         return start.withNodeSeconds();
     }
 

@@ -9,7 +9,7 @@ import io.swell.controller.load.slots.NodeRoom;
 import java.util.Locale;
 
 /**
- * The rule of the policy {@code adaptive} for a {@link Batch}: the replicas that get nodes, by the work that waits.
+ * The rule of the policy {@code adaptive} for a {@link Batch}: the replicas that get nodes, by the work that waits. It also gets those of a {@link StandingQueue}.
  *
  * <pre>
  * unit     the declared CPU of one replica
@@ -59,6 +59,9 @@ public final class BatchSizing {
     private boolean hadUnits;
     private boolean isSingle;
 
+    /** False if it only gets the nodes of a trial. */
+    private boolean isBatch;
+
     /**
      * What the policy knows beside the batch.
      *
@@ -68,6 +71,7 @@ public final class BatchSizing {
      * @param slots the requests that such a replica works on at a time
      * @param startsForQueue whether {@link ActorSizing} adds replicas where there is room
      * @param age of the oldest waiting request
+     * @param tried the processors that a {@link StandingQueue} asks for
      */
     public record Situation(
             double goal,
@@ -77,7 +81,8 @@ public final class BatchSizing {
             boolean areLight,
             int slots,
             boolean startsForQueue,
-            double age) {}
+            double age,
+            double tried) {}
 
     public BatchSizing(Situation first) {
         situation = first;
@@ -90,7 +95,8 @@ public final class BatchSizing {
         LoadAccount account = facts.account();
         declared = account.config().cpu();
         isSingle = forecast.batch().isSingle();
-        if (!forecast.batch().isOn() || (situation.areLight() && declared == 0)) {
+        isBatch = forecast.batch().isOn();
+        if ((!isBatch && situation.tried() == 0) || (situation.areLight() && declared == 0)) {
             end();
             return;
         }
@@ -106,7 +112,7 @@ public final class BatchSizing {
                         : interval.replicas());
         double measured = measure(interval, forecast.isCold());
         boolean isStalled = interval.isStalled() && use.cpu() <= declared / 2; // long jobs give no answers either
-        if (waiting > 0 && measured > 0 && present > 0 && !isStalled) {
+        if ((waiting > 0 || !isBatch) && measured > 0 && present > 0 && !isStalled) {
             each = measured;
             grow(forecast.nodeStartSeconds());
             growWithoutNodes(facts.replicaStartSeconds());
@@ -143,8 +149,11 @@ public final class BatchSizing {
                 ? filling()
                 : Math.max(ofUnit, Math.min(filling(), situation.maxReplicas() / units * situation.slots()));
         JobDeadlines.Slots slots = coming.of(spare(), Math.max(0, planned() - situation.lasting()), 1, start, now);
-        wanted = situation.lasting()
-                + new JobDeadlines(situation.goal(), start, each).slotsFor(jobs(), situation.age(), slots);
+        double forBatch = isBatch
+                ? situation.lasting()
+                        + new JobDeadlines(situation.goal(), start, each).slotsFor(jobs(), situation.age(), slots)
+                : 0;
+        wanted = Math.max(forBatch, inUnits(situation.tried(), 0));
         double most = Math.min(
                 situation.areLight()
                         ? present + room.further() / declared
@@ -159,7 +168,7 @@ public final class BatchSizing {
 
     /** @param start of a replica; 0 if it is not known */
     private void growWithoutNodes(double start) {
-        if (!situation.startsForQueue()) {
+        if (isBatch && !situation.startsForQueue()) {
             double here = new JobDeadlines(situation.goal(), start > 0 ? start : situation.goal(), each)
                     .slotsFor(jobs(), situation.age(), new JobDeadlines.Slots(spare(), 0, 0));
             double most = inUnits(room.present(), Integer.MAX_VALUE) / cpuShare();
@@ -208,6 +217,8 @@ public final class BatchSizing {
     public String words() {
         if (each == 0 || (replicas() == 0 && (!isSingle || waiting == 0))) {
             return "";
+        } else if (!isBatch) {
+            return "its senders wait for their answers at full CPUs, so Swell tests whether more nodes raise the throughput";
         } else if (waiting == 0) {
             return working == 1
                     ? "the last message of a batch runs"

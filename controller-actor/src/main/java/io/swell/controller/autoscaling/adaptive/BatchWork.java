@@ -54,6 +54,10 @@ final class BatchWork {
 
     /** Whether the requests fill the processors now. */
     boolean computes() {
+        return fill(use, processors);
+    }
+
+    static boolean fill(CallUse use, double processors) {
         boolean mostlyWait = use.waitingForCpu() > use.calls() / 2; // as in a cold JVM, whose compiler takes much
         return processors > 0
                 && use.cpu() > (mostlyWait ? LEAST_USED / 2 : LEAST_USED) * processors
