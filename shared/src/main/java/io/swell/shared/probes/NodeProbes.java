@@ -18,6 +18,8 @@ import akka.cluster.ClusterEvent.UnreachableMember;
 import akka.cluster.ClusterHeartbeatSender.Heartbeat;
 import akka.cluster.ClusterHeartbeatSender.HeartbeatRsp;
 import akka.cluster.UniqueAddress;
+import akka.dispatch.Dispatchers;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -46,6 +48,8 @@ public final class NodeProbes implements Extension {
     private record Subscribe(akka.actor.ActorRef subscriber) {}
 
     private record Used(Address node, NodeTraffic traffic) {}
+
+    private record Refused(UniqueAddress node) {}
 
     private record Forget(Address node) {}
 
@@ -87,6 +91,10 @@ public final class NodeProbes implements Extension {
         private static final Duration KEPT_AFTER_REMOVAL = Duration.ofMinutes(1);
 
         private final Cluster cluster = Cluster.get(getContext().getSystem());
+        private final boolean usesTcp = cluster.settings()
+                .config()
+                .getString("akka.remote.artery.transport")
+                .endsWith("tcp");
         private final Map<Address, UniqueAddress> members = new HashMap<>();
         private final ProbeSchedule<Address> schedule = new ProbeSchedule<>(this::publish);
         private final Map<Address, NodeTraffic> traffic;
@@ -102,6 +110,7 @@ public final class NodeProbes implements Extension {
             return receiveBuilder()
                     .match(Tick.class, tick -> onTick())
                     .match(HeartbeatRsp.class, answer -> onAnswer(answer.from()))
+                    .match(Refused.class, this::onRefused)
                     .match(Used.class, this::onUsed)
                     .match(ReachabilityEvent.class, this::onReachability)
                     .match(
@@ -122,12 +131,38 @@ public final class NodeProbes implements Extension {
                     getContext()
                             .actorSelection(node + "/system/cluster/heartbeatReceiver")
                             .tell(new Heartbeat(cluster.selfAddress(), 0, 0), getSelf());
+                    if (usesTcp && schedule.mayBeDead(node)) {
+                        tryPort(members.get(node));
+                    }
                 } else {
                     schedule.answered(node); // its routes came before the news that it has joined
                 }
             }
             if (schedule.isIdle()) {
                 getTimers().cancel(Tick.NOW);
+            }
+        }
+
+        private void tryPort(UniqueAddress member) {
+            akka.actor.ActorRef self = getSelf();
+            getContext()
+                    .getSystem()
+                    .dispatchers()
+                    .lookup(Dispatchers.DefaultBlockingDispatcherId())
+                    .execute(() -> {
+                        try {
+                            if (!ClusterPorts.accepts(member.address())) {
+                                self.tell(new Refused(member), self);
+                            }
+                        } catch (IOException _) {
+                            // Its machine is silent too, which proves nothing.
+                        }
+                    });
+        }
+
+        private void onRefused(Refused refused) {
+            if (refused.node().equals(members.get(refused.node().address()))) {
+                schedule.refused(refused.node().address());
             }
         }
 

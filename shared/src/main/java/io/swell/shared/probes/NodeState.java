@@ -7,6 +7,14 @@ public enum NodeState {
     SILENT,
     /** It is silent, and the cluster's failure detector has reported it too. Its idempotent calls are retried elsewhere. */
     UNREACHABLE,
+    /** It is silent, and its port refuses connections. So it is no paused node, which could go on with its work. */
+    DEAD,
+
     /** Not a member any more. Death watch ends its replicas; a node that joins at its address is another one. */
-    REMOVED
+    REMOVED;
+
+    /** Whether its calls are no longer expected to be answered. */
+    public boolean isLost() {
+        return this == UNREACHABLE || this == DEAD;
+    }
 }

@@ -38,6 +38,7 @@ final class ProbeSchedule<N> {
         final NodeTraffic traffic;
         NodeState state = NodeState.REACHABLE;
         boolean isReported;
+        boolean isRefused;
         int quietTicks;
         int unusedTicks;
 
@@ -70,6 +71,21 @@ final class ProbeSchedule<N> {
         Watch watch = watches.get(node);
         if (watch != null) {
             watch.quietTicks = 0;
+            update(node, watch);
+        }
+    }
+
+    /** Whether the node's port should be tried, at a tick at which the node is probed. */
+    boolean mayBeDead(N node) {
+        Watch watch = watches.get(node);
+        return watch != null && watch.state != NodeState.REACHABLE && !watch.isRefused;
+    }
+
+    /** The node's port has refused a connection. */
+    void refused(N node) {
+        Watch watch = watches.get(node);
+        if (watch != null) {
+            watch.isRefused = true;
             update(node, watch);
         }
     }
@@ -107,7 +123,9 @@ final class ProbeSchedule<N> {
     }
 
     private void update(N node, Watch watch) {
-        NodeState silent = watch.isReported ? NodeState.UNREACHABLE : NodeState.SILENT;
+        watch.isRefused &= watch.quietTicks >= SILENT;
+        NodeState silent =
+                watch.isRefused ? NodeState.DEAD : watch.isReported ? NodeState.UNREACHABLE : NodeState.SILENT;
         NodeState state = watch.quietTicks < SILENT ? NodeState.REACHABLE : silent;
         if (state != watch.state) {
             watch.state = state;

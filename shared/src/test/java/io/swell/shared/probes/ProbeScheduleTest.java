@@ -39,6 +39,21 @@ class ProbeScheduleTest {
     }
 
     @Test
+    void aSilentNodeWhosePortRefusesIsDeadUntilItAnswers() {
+        node(1).callBegins();
+        run(4, false);
+        assertThat(schedule.mayBeDead(1)).isFalse();
+        run(1, false);
+        assertThat(schedule.mayBeDead(1)).isTrue();
+
+        schedule.refused(1);
+        run(5, true);
+        run(6, false);
+
+        assertThat(changes).containsExactly(NodeState.SILENT, NodeState.DEAD, NodeState.REACHABLE, NodeState.SILENT);
+    }
+
+    @Test
     void aNodeWithALongJobStaysReachableByItsProbes() {
         node(1).callBegins();
 

@@ -126,7 +126,7 @@ public final class ClusterWatch {
     private static ControllerCommand ofReachability(NodeProbes.Changed change) {
         return switch (change.state()) {
             case REACHABLE -> new ReachabilityChanged(processOf(change.node()), true);
-            case UNREACHABLE -> new ReachabilityChanged(processOf(change.node()), false);
+            case UNREACHABLE, DEAD -> new ReachabilityChanged(processOf(change.node()), false);
             case SILENT, REMOVED -> Irrelevant.INSTANCE;
         };
     }
