@@ -35,10 +35,14 @@ public final class StreamLoad {
 
     private static final int LARGEST_BATCH = 128;
 
-    /** Saturation begins after so many looks that show it, and ends after up to so many that do not. */
-    private static final int LOOKS_TO_BEGIN = 5;
+    /**
+     * Saturation begins when so many more looks have shown it than not. A stream's first second is no evidence: its actors are cold, and
+     * its sink's buffers are empty.
+     */
+    private static final int EVIDENCE_TO_BEGIN = 15;
 
-    private static final int LOOKS_TO_END = 20;
+    private static final int EVIDENCE_TO_GO_ON = 10;
+    private static final int MOST_EVIDENCE = 20;
 
     /** With keys, so many more must be ready than actors work. Fewer keys limit the stream, and its remaining elements would find no actors. */
     private static final int SPARE_KEYS = 3;
@@ -87,9 +91,9 @@ public final class StreamLoad {
             case IDLE -> 0;
             case ORDER -> evidence;
             case SOURCE_OR_SINK -> Math.max(0, evidence - 1);
-            case NONE -> lanes == 0 ? evidence : Math.clamp(evidence + (waits ? 1 : -1), 0, LOOKS_TO_END);
+            case NONE -> lanes == 0 ? evidence : Math.clamp(evidence + (waits ? 1 : -1), 0, MOST_EVIDENCE);
         };
-        isSaturated = evidence >= (isSaturated ? 1 : LOOKS_TO_BEGIN);
+        isSaturated = evidence >= (isSaturated ? EVIDENCE_TO_GO_ON : EVIDENCE_TO_BEGIN);
         foretell(
                 isSaturated && remaining != UNKNOWN ? (int) Math.min(MOST_FORETOLD, remaining + source.behindKeys) : 0,
                 ongoing,
