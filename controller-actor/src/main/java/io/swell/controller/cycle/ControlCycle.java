@@ -176,9 +176,7 @@ public final class ControlCycle {
         if (needs.unseen() != RouterNeeds.Unseen.NONE) {
             autoscaler.observeUnseenWork(needs.deployment(), nowMicros);
         }
-        if (needs.isSaturated()) {
-            autoscaler.observeSaturatedStream(needs.deployment(), nowMicros);
-        }
+        autoscaler.observeDemand(needs.deployment(), needs.demand(), nowMicros);
         if (needs.staying() != RouterNeeds.Staying.NONE) {
             DeploymentLoad load = autoscaler.load().find(needs.deployment());
             int messages = needs.stayingQueued();

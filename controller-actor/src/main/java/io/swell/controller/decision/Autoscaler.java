@@ -23,6 +23,7 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.ErrorCounts;
 import io.swell.shared.load.HoldUp;
+import io.swell.shared.load.RouterNeeds;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import io.swell.shared.protocol.routes.BroadcastHold;
@@ -319,8 +320,8 @@ public final class Autoscaler {
     }
 
     /** The load that comes with this news causes the decision. */
-    public void observeSaturatedStream(DeploymentId deployment, long nowMicros) {
-        ifDeployed(deployment, scaler -> scaler.account().streamIsSaturated(nowMicros));
+    public void observeDemand(DeploymentId deployment, RouterNeeds.Demand demand, long nowMicros) {
+        ifDeployed(deployment, scaler -> scaler.account().take(demand, nowMicros));
     }
 
     /** Only the status shows these requests. They cause no decision. */

@@ -24,13 +24,18 @@ class HomeActorsTest {
 
     private static PlayedHosts sends(PlayedHosts cluster, ProcessId... homes) {
         for (ProcessId home : homes) {
-            cluster.needs.put(home, new RouterNeeds(TAX, false, Staying.SERVED, 0, RouterNeeds.Unseen.NONE, false));
+            cluster.needs.put(
+                    home,
+                    new RouterNeeds(
+                            TAX, false, Staying.SERVED, 0, RouterNeeds.Unseen.NONE, RouterNeeds.Demand.AS_COUNTED));
         }
         return cluster;
     }
 
     private static PlayedHosts queues(PlayedHosts cluster, ProcessId home, Staying state, int messages) {
-        cluster.needs.put(home, new RouterNeeds(TAX, false, state, messages, RouterNeeds.Unseen.NONE, false));
+        cluster.needs.put(
+                home,
+                new RouterNeeds(TAX, false, state, messages, RouterNeeds.Unseen.NONE, RouterNeeds.Demand.AS_COUNTED));
         cluster.queued += messages;
         return cluster;
     }

@@ -195,7 +195,10 @@ final class PlayedHosts implements Effects {
 
     PlayedHosts announceBroadcast() {
         cycle.take(
-                A, new RouterNeeds(TAX, true, RouterNeeds.Staying.NONE, 0, RouterNeeds.Unseen.NONE, false), micros());
+                A,
+                new RouterNeeds(
+                        TAX, true, RouterNeeds.Staying.NONE, 0, RouterNeeds.Unseen.NONE, RouterNeeds.Demand.AS_COUNTED),
+                micros());
         return this;
     }
 

@@ -16,7 +16,14 @@ class UnseenWorkTest {
     private static PlayedHosts withUnseenWork(String autoscaling) {
         PlayedHosts cluster = new PlayedHosts("autoscaling { " + autoscaling + " }", A, B).play(5);
         cluster.needs.put(
-                A, new RouterNeeds(TAX, false, RouterNeeds.Staying.NONE, 0, RouterNeeds.Unseen.SPREAD, false));
+                A,
+                new RouterNeeds(
+                        TAX,
+                        false,
+                        RouterNeeds.Staying.NONE,
+                        0,
+                        RouterNeeds.Unseen.SPREAD,
+                        RouterNeeds.Demand.AS_COUNTED));
         return cluster;
     }
 

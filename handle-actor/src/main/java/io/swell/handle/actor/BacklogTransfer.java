@@ -18,7 +18,6 @@ import io.swell.shared.protocol.RequestOutcome.NotRunning;
 import io.swell.shared.protocol.TransferMessage;
 import io.swell.shared.protocol.payload.PackedRun;
 import io.swell.shared.protocol.payload.PayloadFormat;
-import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import io.swell.shared.transport.PayloadChannel;
 import java.util.HashSet;
@@ -122,7 +121,9 @@ final class BacklogTransfer {
                 TakerSearch.find(
                         system,
                         formerTakers,
-                        replyTo -> new TransferMessage.TakeOver(deployment, timeoutNanos, self, receipts, replyTo)),
+                        TakerSearch.YOUNGEST,
+                        replyTo ->
+                                new TransferMessage.TakeOver(deployment, timeoutNanos, false, self, receipts, replyTo)),
                 (found, failure) -> new Searched(failure == null ? found : Optional.empty()));
     }
 
@@ -172,7 +173,7 @@ final class BacklogTransfer {
     /** To be called often while it {@link #isUnderWay}. */
     void advance(long now) {
         Taker to = taker;
-        if (to == null || !isUnderWay() || awaitsEarlierMessages(to, now)) {
+        if (to == null || !isUnderWay() || backlog.hasSpareCopies() || awaitsEarlierMessages(to, now)) {
             return;
         }
         Address node = to.ref().path().address();
@@ -238,16 +239,8 @@ final class BacklogTransfer {
             backlog.lost(messages, new HandlerFailed(deployment, HandlerFailed.REQUEST_TOO_LARGE, tooLarge.get()), now);
             return;
         }
-        Execute request = new Execute(
-                to.link().lastId() + 1,
-                front.payload(),
-                ReplicaMessages.NO_DEADLINE,
-                system.ignoreRef(),
-                messages.ageNanos(now) / 1_000,
-                0,
-                ofCall,
-                CallChain.NONE,
-                Optional.of(new OutgoingRun(messages.run().messages()).forTaker()));
+        Execute request = new OutgoingRun(messages.run().messages())
+                .piece(to.link().lastId() + 1, front.payload(), false, system, now);
         if (messages.run().messages().stream().anyMatch(BacklogTransfer::mayGetReplyHere)) {
             lastWithReplyId = formerPieces + request.requestId();
         }

@@ -446,7 +446,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             case Refused refused -> ongoing.countRefused(refused.count().getAndSet(0), now);
             case Outside wait -> ongoing.waitsOutside(wait == Outside.BEGINS, now);
             case RouterHandle.Open open -> {
-                router = new RouterHandle(getContext(), ongoing, dispatcher, open, new ForSeats(), now);
+                router = new RouterHandle(getContext(), ongoing, dispatcher, open, new ForSeats(), pusher, now);
                 hasOwner = open.traits().owner() != null;
             }
             case LocalPoolHandle.Open open -> {

@@ -98,4 +98,13 @@ public final class HandleLog {
                     unanswered);
         }
     }
+
+    public static void deliversCopies(DeploymentId deployment, int messages, String node) {
+        LOG.warn(
+                "A node was lost while messages waited in its routers, and this node delivers their copies;"
+                        + " see docs/reference/routers.md#when-a-node-is-lost. deployment={} messages={} node={}",
+                deployment,
+                messages,
+                node);
+    }
 }

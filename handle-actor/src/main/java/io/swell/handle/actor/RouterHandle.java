@@ -9,14 +9,17 @@ import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
 import akka.pattern.Patterns;
 import io.swell.handle.queue.RoutedMessage;
+import io.swell.handle.reports.HandleRegistry;
 import io.swell.handle.routing.Arrivals;
 import io.swell.handle.routing.MessageRouting;
 import io.swell.handle.routing.OngoingRequests;
 import io.swell.handle.routing.RequestDispatcher;
 import io.swell.handle.routing.Seats;
+import io.swell.handle.routing.SpareCopies;
 import io.swell.handle.routing.StreamLoad;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.threads.DefaultThreads;
 import io.swell.shared.trace.CallContext;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,6 +77,9 @@ public final class RouterHandle {
         /** A local actor has news. */
         LOOK,
         TICK,
+        /** The backlog needs a {@link CopySender}, which only the handle's own thread can start. */
+        NEEDS_COPIES,
+        COPIES_ENDED,
         PATIENCE_IS_OVER,
         TRY_AGAIN
     }
@@ -97,9 +103,12 @@ public final class RouterHandle {
     private final List<HandedOver> handedOver = new ArrayList<>(0);
     private final Set<akka.actor.ActorRef> routers;
     private final RouterTraits traits;
+    private final HandleRegistry process;
     private HandleActor.@Nullable PassOnBacklog passingOn;
     private @Nullable BacklogTransfer transfer;
 
+    private @Nullable ActorRef<Object> copySender;
+    private boolean needsCopies;
     private boolean isHandingOver;
     private boolean triesAgain;
     private int catchingUp;
@@ -110,6 +119,7 @@ public final class RouterHandle {
             RequestDispatcher dispatcher,
             Open open,
             Seats.Handle handle,
+            HandleRegistry process,
             long now) {
         this.context = context;
         this.ongoing = ongoing;
@@ -118,6 +128,7 @@ public final class RouterHandle {
         this.arrivals = open.arrivals();
         this.seats = routing.seatLocalActors(arrivals, handle, now);
         this.traits = open.traits();
+        this.process = process;
         this.routers = open.routers();
         ServiceKey<?> key = open.traits().key();
         if (key != null) {
@@ -162,8 +173,43 @@ public final class RouterHandle {
                 }
             }
             case Listed listed -> routing.shareWith(listed.routees());
+            case Signal.NEEDS_COPIES -> startCopies(now);
+            case Signal.COPIES_ENDED -> {
+                copySender = null;
+                needsCopies = false;
+                routing.endSpareCopies();
+                dispatcher.slotFreed(now);
+            }
             case Signal.PATIENCE_IS_OVER -> isHandingOver = true;
             case Signal.TRY_AGAIN -> triesAgain = false;
+        }
+    }
+
+    private void startCopies(long now) {
+        SpareCopies copies = routing.beginSpareCopies(this::wakeCopySender, now);
+        copySender = context.spawnAnonymous(
+                CopySender.create(context.getSelf(), traits, copies, process), DefaultThreads.props());
+        context.watchWith(copySender, Signal.COPIES_ENDED);
+    }
+
+    private void wakeCopySender() {
+        if (copySender != null) {
+            copySender.tell(CopySender.Signal.DROP);
+        }
+    }
+
+    /** Other routees would get a message without a look at its copy. */
+    private void followCopies(long now) {
+        if (copySender != null && (isHandingOver || transfer != null)) {
+            copySender.tell(CopySender.Signal.DISMISS);
+            copySender = null;
+        } else if (!needsCopies
+                && !isHandingOver
+                && transfer == null
+                && traits.key() == null
+                && routing.needsSpareCopies(now)) {
+            needsCopies = true;
+            context.getSelf().tell(Signal.NEEDS_COPIES);
         }
     }
 
@@ -266,6 +312,7 @@ public final class RouterHandle {
             routing.handOver();
         }
         routing.advance(now);
+        followCopies(now);
         if (transfer != null) {
             transfer.advance(now);
         }

@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * What a {@link BacklogTransfer} knows of one taker: the pieces that it has not confirmed, and whether it may get more. Pure.
+ * What a {@link BacklogTransfer} or a {@link CopySender} knows of one taker: the pieces that it has not confirmed, and whether it may get more. Pure.
  *
  * @param <P> a piece
  */
@@ -59,7 +59,11 @@ final class TakerLink<P> {
     }
 
     boolean takesMore(long now) {
-        return !isDoubtful(now) && open.size() < MOST_OPEN_PIECES && openBytes < MOST_OPEN_BYTES;
+        return !isDoubtful(now) && hasRoom(MOST_OPEN_PIECES);
+    }
+
+    boolean hasRoom(int mostPieces) {
+        return open.size() < mostPieces && openBytes < MOST_OPEN_BYTES;
     }
 
     /** The piece with the next number is being sent. */

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Finds a node that takes the backlog of this one. */
+/** Finds a node that takes the backlog of this one, or copies of it. */
 public final class TakerSearch {
 
     /** Of the actor that takes backlogs on each node. */
@@ -34,19 +34,34 @@ public final class TakerSearch {
 
     private static final Duration SEARCH_LIMIT = Duration.ofSeconds(2);
 
+    /** For a node that stops. A rolling update has replaced the youngest already. */
+    static final Comparator<Member> YOUNGEST =
+            Comparator.comparingInt(Member::upNumber).reversed();
+
+    /** For spare copies. The nodes that a backlog has added go first. */
+    static final Comparator<Member> OLDEST = Comparator.comparingInt(Member::upNumber);
+
     private TakerSearch() {}
 
-    static boolean isUp(ActorSystem<?> system, Address node) {
+    /** Whether the cluster has neither downed nor removed this node, as far as it knows. */
+    public static boolean isMember(ActorSystem<?> system) {
+        Cluster cluster = Cluster.get(system);
+        MemberStatus status = cluster.selfMember().status();
+        return !cluster.isTerminated() && !status.equals(MemberStatus.down()) && !status.equals(MemberStatus.removed());
+    }
+
+    public static boolean isUp(ActorSystem<?> system, Address node) {
         return Cluster.get(system)
                 .state()
                 .members()
                 .exists(it -> it.address().equals(node) && it.status().equals(MemberStatus.up()));
     }
 
-    /** Asks one node after the other. The youngest comes first, since a rolling update has replaced it already. */
+    /** Asks one node after the other. */
     static CompletionStage<Optional<ActorRef<ReplicaCommand>>> find(
             ActorSystem<?> system,
             Set<Address> except,
+            Comparator<Member> order,
             Function<ActorRef<TransferMessage.TakeOverAnswer>, TransferMessage.TakeOver> request) {
         Cluster cluster = Cluster.get(system);
         Set<Member> unreachable = cluster.state().getUnreachable();
@@ -56,9 +71,8 @@ public final class TakerSearch {
                         && !it.equals(cluster.selfMember())
                         && !except.contains(it.address())
                         && !unreachable.contains(it))
-                .sorted(Comparator.comparing((Member it) -> it.hasRole("handle"))
-                        .thenComparingInt(Member::upNumber)
-                        .reversed())
+                .sorted(Comparator.comparing((Member it) -> !it.hasRole("handle"))
+                        .thenComparing(order))
                 .limit(MOST_ASKED)
                 .toList();
         CompletableFuture<Optional<ActorRef<ReplicaCommand>>> found =

@@ -219,7 +219,7 @@ final class DeploymentTable {
         }
         if (isConcerned && state == NodeState.REACHABLE) {
             line.slotFreed(null);
-        } else if (isConcerned && state == NodeState.UNREACHABLE) {
+        } else if (isConcerned && state.isLost()) {
             tellAll(new DirectoryNotice.ReplicasUnreachable());
         }
     }

@@ -280,10 +280,10 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
 
     private Behavior<DirectoryCommand> onReachabilityChanged(ReachabilityChanged changed) {
         NodeState state = changed.state();
-        NodeState before = state == NodeState.SILENT || state == NodeState.UNREACHABLE
+        NodeState before = state == NodeState.SILENT || state.isLost()
                 ? silent.put(changed.address(), state)
                 : silent.remove(changed.address());
-        if (state == NodeState.UNREACHABLE || before == NodeState.UNREACHABLE) {
+        if (state.isLost() || (before != null && before.isLost())) {
             DirectoryLog.reachability(changed); // a starved node is silent again and again
         }
         if (state != NodeState.REMOVED) {

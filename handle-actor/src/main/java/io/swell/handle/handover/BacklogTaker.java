@@ -1,22 +1,15 @@
 package io.swell.handle.handover;
 
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Terminated;
-import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.serialization.SerializationExtension;
-import io.swell.handle.queue.MessageKeys;
 import io.swell.handle.queue.RoutedMessage;
 import io.swell.shared.protocol.PackedCalls;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
-import io.swell.shared.protocol.ReplicaCommand.Routed;
 import io.swell.shared.protocol.TransferMessage;
 import io.swell.shared.protocol.WireMessage;
-import io.swell.shared.protocol.payload.PackedRun;
-import io.swell.shared.protocol.payload.Payload;
 import java.io.NotSerializableException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -25,8 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stands in for the routers of one handle whose node stops. It gives their messages to a handle on this node, once and in order, and leaves
@@ -43,7 +34,6 @@ final class BacklogTaker {
     /** The stopping node may be waiting for the replies to its messages. */
     private static final Duration RECEIPT_INTERVAL = Duration.ofMillis(250);
 
-    private final ActorSystem<?> system;
     private final ActorRef<TransferMessage.PiecesTaken> receipts;
     private final TakenMessages source;
 
@@ -54,8 +44,7 @@ final class BacklogTaker {
     private long lastId;
     private boolean hasSenderEnded;
 
-    private BacklogTaker(ActorSystem<?> system, ActorRef<TransferMessage.PiecesTaken> receipts, TakenMessages source) {
-        this.system = system;
+    private BacklogTaker(ActorRef<TransferMessage.PiecesTaken> receipts, TakenMessages source) {
         this.receipts = receipts;
         this.source = source;
     }
@@ -63,7 +52,7 @@ final class BacklogTaker {
     static Behavior<ReplicaCommand> create(TransferMessage.TakeOver request, TakenMessages source) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Due.RECEIPT, RECEIPT_INTERVAL);
-            BacklogTaker taker = new BacklogTaker(context.getSystem(), request.receipts(), source);
+            BacklogTaker taker = new BacklogTaker(request.receipts(), source);
             context.watch(request.handle());
             return Behaviors.receive(ReplicaCommand.class)
                     .onMessage(Execute.class, piece -> taker.onPieces(List.of(piece)))
@@ -87,7 +76,7 @@ final class BacklogTaker {
             }
         }
         for (Execute next = early.remove(lastId + 1); next != null; next = early.remove(lastId + 1)) {
-            open.add(new Taken(++lastId, messagesOf(next)));
+            open.add(new Taken(++lastId, source.messagesOf(next)));
             source.group.adopt(open.getLast().messages(), TimeUnit.MICROSECONDS.toNanos(next.waitedMicros()));
         }
         return confirm();
@@ -103,28 +92,5 @@ final class BacklogTaker {
         receipts.tell(new TransferMessage.PiecesTaken(
                 lastId, open.isEmpty() ? lastId : open.element().id() - 1));
         return Behaviors.same();
-    }
-
-    private List<RoutedMessage> messagesOf(Execute piece) throws NotSerializableException {
-        Routed routed = piece.routed().orElseThrow();
-        if (routed.messages() == 1) {
-            RoutedMessage.Own own = piece.callId().isEmpty() && !routed.broadcast()
-                    ? null
-                    : new RoutedMessage.Own(piece.context(), outcome -> {}, routed.broadcast());
-            return List.of(message(piece.request(), routed.sender().orElse(null), own, keyOf(routed, 0)));
-        }
-        PackedRun run = (PackedRun) piece.request().decode(SerializationExtension.get(system));
-        return IntStream.range(0, run.size())
-                .mapToObj(index -> message(run.encoded(index), run.sender(index), null, keyOf(routed, index)))
-                .toList();
-    }
-
-    private RoutedMessage message(
-            Payload encoded, @Nullable ActorRef<Object> sender, RoutedMessage.@Nullable Own own, long key) {
-        return RoutedMessage.of(encoded, sender == null ? null : Adapter.toClassic(sender), source, own, key);
-    }
-
-    private static long keyOf(Routed piece, int index) {
-        return piece.keys().isEmpty() ? MessageKeys.NONE : piece.keys().get(index);
     }
 }

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/** The actor with which a node takes the backlogs of nodes that stop. */
+/** The actor with which a node takes the backlogs of nodes that stop, and spare copies of those of other nodes. */
 public final class BacklogTakers {
 
     private final ActorContext<TransferMessage.TakeOver> context;
@@ -49,7 +49,7 @@ public final class BacklogTakers {
         return Behaviors.setup(context -> {
             BacklogTakers takers = new BacklogTakers(context, newHandle);
             return Behaviors.receive(TransferMessage.TakeOver.class)
-                    .onAnyMessage(request -> takers.onRequest(request, !isLeaving.getAsBoolean()))
+                    .onAnyMessage(request -> takers.onRequest(request, isLeaving))
                     .onSignal(Terminated.class, ended -> takers.onEnded(ended.getRef()))
                     .onSignal(PostStop.class, stopped -> {
                         takers.sources.values().forEach(source -> source.group.link.close());
@@ -59,20 +59,33 @@ public final class BacklogTakers {
         });
     }
 
-    private Behavior<TransferMessage.TakeOver> onRequest(TransferMessage.TakeOver request, boolean stays) {
+    private Behavior<TransferMessage.TakeOver> onRequest(TransferMessage.TakeOver request, BooleanSupplier isLeaving) {
+        boolean stays = !isLeaving.getAsBoolean() && (!request.areSpare() || isFromMember(request));
         request.replyTo()
                 .tell(new TransferMessage.TakeOverAnswer(
-                        stays, stays ? spawnTaker(request) : context.getSystem().deadLetters()));
+                        stays,
+                        stays
+                                ? spawnTaker(request, isLeaving)
+                                : context.getSystem().deadLetters()));
         return Behaviors.same();
     }
 
-    private ActorRef<ReplicaCommand> spawnTaker(TransferMessage.TakeOver request) {
+    /** Akka would not report the end of any other node, or would report it at once. */
+    private boolean isFromMember(TransferMessage.TakeOver request) {
+        return TakerSearch.isUp(context.getSystem(), request.handle().path().address());
+    }
+
+    private ActorRef<ReplicaCommand> spawnTaker(TransferMessage.TakeOver request, BooleanSupplier isLeaving) {
         ActorSystem<?> system = context.getSystem();
         TakenMessages source = sources.computeIfAbsent(
                 new RouterTraits(request.deployment(), request.timeoutNanos(), null, null),
                 traits -> new TakenMessages(
                         new RouterGroup(traits, LastingNode.get(system), newHandle), system, context.getSelf()));
-        ActorRef<ReplicaCommand> taker = context.spawnAnonymous(BacklogTaker.create(request, source));
+        ActorRef<ReplicaCommand> taker = request.areSpare()
+                ? Adapter.toTyped(Adapter.actorOf(
+                        context,
+                        CopyHolder.props(request, source, isLeaving).withDispatcher(DefaultThreads.DISPATCHER)))
+                : context.spawnAnonymous(BacklogTaker.create(request, source));
         source.group.routers.add(Adapter.toClassic(taker));
         context.watch(taker);
         return taker;

@@ -166,7 +166,7 @@ public final class Call {
     }
 
     public boolean mayGoTo(ReplicaLoad replica) {
-        if (isAtGate) {
+        if (isAtGate || (isMessage() && run().first().awaitsDrop())) {
             return false;
         }
         return addressee == null

@@ -180,6 +180,17 @@ public final class MessageOrder {
                 .toList();
     }
 
+    /** Those with keepers that follow this number. */
+    public Stream<Attempt> keptAfter(long number) {
+        return tracks.values().stream()
+                .flatMap(track -> track.kept.descendingSet().stream().takeWhile(it -> numberOf(it) > number));
+    }
+
+    /** The waiting messages that the replica keeps, in order. */
+    public Stream<Attempt> keptAt(ReplicaLoad replica) {
+        return Stream.ofNullable(tracks.get(replica.replica())).flatMap(track -> track.kept.stream());
+    }
+
     /** The oldest waiting message that the replica keeps; null for none. */
     public @Nullable Attempt firstKeptAt(ReplicaLoad replica) {
         Track track = tracks.get(replica.replica());

@@ -73,6 +73,12 @@ public final class ReadyMessages implements Iterable<RoutedMessage> {
         return Arrays.asList(newest);
     }
 
+    /** Those that have arrived after the message with this number, in no order. */
+    public Stream<RoutedMessage> after(long number) {
+        return Stream.of(appended.reversed(), inserted.reversed())
+                .flatMap(newestFirst -> newestFirst.stream().takeWhile(it -> it.number > number));
+    }
+
     /** Removes the {@link #newest}, and returns their number. */
     public int removeNewest(int most) {
         int count = Math.min(appended.size(), most);

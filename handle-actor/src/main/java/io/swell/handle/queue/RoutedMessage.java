@@ -63,6 +63,11 @@ public sealed class RoutedMessage {
         /** Runs under the handle's lock. */
         public abstract void failed(RoutedMessage message, RequestOutcome.Failure why);
 
+        /** Whether two of its messages that reach the same actor must do so in order. */
+        public boolean keepsOrder() {
+            return true;
+        }
+
         /** Whether {@code max-queued-requests} applies. */
         public boolean hasQueueLimit() {
             return true;
@@ -89,6 +94,12 @@ public sealed class RoutedMessage {
         }
     }
 
+    // Flags, since one more field would make each message an eighth larger.
+    private static final int WAS_PROBE = 1;
+    private static final int WAS_SENT = 2;
+    private static final int HAS_SPARE = 4;
+    private static final int AWAITS_DROP = 8;
+
     private final Object content;
     private final @Nullable Object sender;
     public final Source source;
@@ -99,14 +110,11 @@ public sealed class RoutedMessage {
     /** Its place among the messages of its handle, from 1. */
     public long number;
 
-    public boolean wasProbe;
-
     public long arrivedNanos;
 
     private byte losses;
 
-    /** Whether it has been sent since its arrival or its latest loss. */
-    private boolean wasSent;
+    private byte flags;
 
     /** What {@link WaitingMemory} holds for it; 0 unless it has had to wait. */
     int heldBytes;
@@ -179,7 +187,38 @@ public sealed class RoutedMessage {
 
     /** Whether it went to an actor although all were known to throw. If it fails there, that is Swell's doing. */
     public boolean wasProbe() {
-        return wasProbe;
+        return has(WAS_PROBE);
+    }
+
+    public void probes() {
+        set(WAS_PROBE, true);
+    }
+
+    /** Whether another node may have a copy, which it would deliver if this one were lost; see {@code SpareCopies}. */
+    public boolean hasSpareCopy() {
+        return has(HAS_SPARE);
+    }
+
+    /** Whether it must not begin before that copy is dropped, since it could then run twice. */
+    public boolean awaitsDrop() {
+        return has(AWAITS_DROP);
+    }
+
+    public void gotSpareCopy(boolean mayRunTwice) {
+        set(HAS_SPARE, true);
+        set(AWAITS_DROP, !mayRunTwice);
+    }
+
+    public void lostSpareCopy() {
+        set(HAS_SPARE | AWAITS_DROP, false);
+    }
+
+    private boolean has(int flag) {
+        return (flags & flag) != 0;
+    }
+
+    private void set(int flag, boolean is) {
+        flags = (byte) (is ? flags | flag : flags & ~flag);
     }
 
     /** Whether {@link WaitingMemory} holds anything for it. */
@@ -211,27 +250,27 @@ public sealed class RoutedMessage {
      * all replicas may have moved on, so it takes any.
      */
     long latestFollower() {
-        return losses > 0 ? 0 : hasOrderKey() ? source.latestBroadcast : source.latestSent;
+        return losses > 0 || !source.keepsOrder() ? 0 : hasOrderKey() ? source.latestBroadcast : source.latestSent;
     }
 
     /** It has gone to a replica. */
     void sent() {
-        wasSent = true;
+        set(WAS_SENT, true);
         source.latestSent = Math.max(source.latestSent, number);
         if (isBroadcast()) {
             source.latestBroadcast = Math.max(source.latestBroadcast, number);
         }
     }
 
-    /** Also if a replica has given it back. */
+    /** Since its arrival or its latest loss, also if a replica has given it back. */
     public boolean wasSent() {
-        return wasSent;
+        return has(WAS_SENT);
     }
 
     /** It was lost with its replica, and waits again. */
     public void lost() {
         losses++;
-        wasSent = false;
+        set(WAS_SENT, false);
     }
 
     public int losses() {
@@ -247,6 +286,7 @@ public sealed class RoutedMessage {
         return !travelsAlone()
                 && !other.travelsAlone()
                 && hasOrderKey() == other.hasOrderKey()
+                && source.keepsOrder() == other.source.keepsOrder()
                 && isAwaited() == other.isAwaited()
                 && chain().equals(other.chain());
     }

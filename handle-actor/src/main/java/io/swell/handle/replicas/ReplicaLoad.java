@@ -398,7 +398,12 @@ public final class ReplicaLoad {
 
     /** Whether its calls may still be answered. That includes a node that is silent for a moment. */
     public boolean isReachable() {
-        return nodeState != NodeState.UNREACHABLE;
+        return !nodeState.isLost();
+    }
+
+    /** See {@link NodeState#DEAD}. */
+    public boolean isDead() {
+        return nodeState == NodeState.DEAD;
     }
 
     /** Whether it takes requests when it has room. */

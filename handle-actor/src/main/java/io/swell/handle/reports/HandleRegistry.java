@@ -33,6 +33,11 @@ public interface HandleRegistry {
         return false;
     }
 
+    /** Whether the cluster would rather remove the members that are unreachable now than this node. */
+    default boolean isOnSurvivingSide() {
+        return false;
+    }
+
     /** Has them reported, now if messages wait for the answer. Must return at once. */
     default void needs(RouterNeeds needs) {}
 

@@ -304,6 +304,12 @@ public final class AskStage<T, I, O, R> extends GraphStage<FlowShape<T, R>> {
                 return current;
             }
 
+            /** So a message that comes back from a stuck or lost actor can go to any other. */
+            @Override
+            public boolean keepsOrder() {
+                return false;
+            }
+
             @Override
             void refused(Object message, @Nullable Object from, Throwable why) {
                 Objects.requireNonNull(current).reply.completeExceptionally(why);

@@ -29,6 +29,11 @@ public final class HeldBacklog {
         return backlog.behindKeys() > 0;
     }
 
+    /** Whether a third node could still deliver some of them. */
+    public boolean hasSpareCopies() {
+        return backlog.copies != null && backlog.copies.areAny();
+    }
+
     /** Whether all earlier messages have ended. */
     public boolean isAllThatIsOpen() {
         return ongoing.unanswered() == size() + backlog.behindKeys();

@@ -65,10 +65,10 @@ final class LostMessages {
         return repeats;
     }
 
-    /** The node may only have paused. A message with a key could then run behind its successors, so that waits for the node's removal. */
+    /** The node may only have paused. A message with a key could then run behind its successors, so that waits until the node is dead or removed. */
     void repeatUnreachable(Attempt attempt, long now) {
         RoutedMessage first = attempt.call().run().first();
-        if (!first.hasOrderKey() && workingNodes() > 0 && mayRepeat(first, attempt)) {
+        if ((!first.hasOrderKey() || attempt.replica().isDead()) && workingNodes() > 0 && mayRepeat(first, attempt)) {
             repeatAll(attempt, CallEvent.RETRY_UNREACHABLE, now);
         }
     }

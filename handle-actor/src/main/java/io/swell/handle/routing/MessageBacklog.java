@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,11 @@ final class MessageBacklog {
     private Way way = Way.TO_REPLICAS;
 
     private @Nullable Attempt head;
+
+    /** Null unless its messages get copies on another node. */
+    @Nullable
+    SpareCopies copies;
+
     private long lastNumber;
     private long lastBroadcast;
 
@@ -179,6 +185,9 @@ final class MessageBacklog {
 
     /** The message ends, or goes to another node. */
     void leaves(RoutedMessage message) {
+        if (copies != null) {
+            copies.hasEnded(message);
+        }
         RoutedMessage next = message.hasOrderKey() ? keys.release(message) : null;
         if (next != null) {
             next.source.behindKeys--;
@@ -231,7 +240,10 @@ final class MessageBacklog {
 
     /** Whether a local actor may take it without a request. One that is near its timeout may have to be shed. */
     boolean isPlain(RoutedMessage message, long now) {
-        return !message.travelsAlone() && message.nesting == null && now - message.arrivedNanos < timeoutNanos / 2;
+        return !message.travelsAlone()
+                && !message.awaitsDrop()
+                && message.nesting == null
+                && now - message.arrivedNanos < timeoutNanos / 2;
     }
 
     /** It still counts as queued. */
@@ -491,7 +503,10 @@ final class MessageBacklog {
         List<RoutedMessage> run = new ArrayList<>(Math.min(most, 1 + size()));
         run.add(first);
         for (RoutedMessage next : behindHead) {
-            if (run.size() == most || next.arrivedNanos - first.arrivedNanos > together || !next.isLike(first)) {
+            if (run.size() == most
+                    || next.arrivedNanos - first.arrivedNanos > together
+                    || !next.isLike(first)
+                    || next.awaitsDrop()) {
                 break;
             }
             run.add(next);
@@ -521,6 +536,26 @@ final class MessageBacklog {
                 Stream.concat(
                         Stream.ofNullable(head()).map(it -> it.call().run().first()), behindHead.stream()),
                 Stream.concat(unlocked.stream(), keys.waiting().stream()));
+    }
+
+    /** The first of the {@link #messages}. */
+    List<RoutedMessage> firstOfMessages(int most) {
+        return most == 0 ? List.of() : messages().limit(most).toList();
+    }
+
+    /** Those that have arrived after the message with this number, in no order, and with those that wait for the actors of their hash keys. */
+    List<RoutedMessage> messagesAfter(long number) {
+        return Stream.of(
+                        Stream.ofNullable(head()).map(it -> it.call().run().first()),
+                        order.keptAfter(number)
+                                .map(it -> it.call().run().first())
+                                .filter(RoutedMessage::hasHashKey),
+                        behindHead.after(number),
+                        unlocked.stream(),
+                        keys.waiting().reversed().stream().takeWhile(it -> it.number > number))
+                .flatMap(some -> some)
+                .filter(it -> it.number > number)
+                .toList();
     }
 
     /** Sends no more messages to replicas. */
@@ -570,21 +605,17 @@ final class MessageBacklog {
         }
     }
 
-    /** Ends the messages of this sender that wait. */
-    void withdraw(RoutedMessage.Source sender, RequestOutcome.Failure why, long now) {
-        keys.waiting().stream().filter(it -> it.source == sender).toList().forEach(it -> failBehindKey(it, why, now));
+    /** Fails those of the waiting messages, also if they have been given back. */
+    void failWaiting(Predicate<RoutedMessage> which, RequestOutcome.Failure why, long now) {
+        keys.waiting().stream().filter(which).toList().forEach(it -> failBehindKey(it, why, now));
         takeInUnlocked(now);
         Attempt first = head();
         if (first != null) {
             putBack(first, now);
         }
-        if (sender.waiting > 0) {
-            behindHead
-                    .removeAll(it -> it.source == sender)
-                    .forEach(it -> ongoing.failMessages(callOf(List.of(it)), why, false, now));
-        }
+        behindHead.removeAll(which).forEach(it -> ongoing.failMessages(callOf(List.of(it)), why, false, now));
         order.waitingAgain().stream()
-                .filter(run -> run.call().run().messages().stream().allMatch(it -> it.source == sender))
+                .filter(run -> run.call().run().messages().stream().allMatch(which))
                 .forEach(run -> ongoing.fail(run, why, now));
     }
 

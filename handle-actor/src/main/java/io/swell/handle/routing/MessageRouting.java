@@ -147,8 +147,9 @@ public final class MessageRouting {
     /** The stream has ended. Its waiting messages do too, and those that an actor has run on. */
     public void withdraw(StreamLoad stream, long now) {
         review(stream, StreamLoad.Hindrance.IDLE, StreamLoad.UNKNOWN, now);
-        if (stream.source.open > 0) {
-            backlog.withdraw(stream.source, new RequestOutcome.Cancelled(ongoing.deployment, false), now);
+        if (stream.source.open > 0) { // the search takes as long as the backlog is
+            backlog.failWaiting(
+                    it -> it.source == stream.source, new RequestOutcome.Cancelled(ongoing.deployment, false), now);
             dispatcher.slotFreed(now);
         }
     }
@@ -188,6 +189,24 @@ public final class MessageRouting {
     /** Of the oldest message that waits, for a replica or for its key; 0 for none. */
     public long longestWaitNanos(long now) {
         return Math.max(ongoing.longestWaitNanos(now), backlog.longestKeyWaitNanos(now));
+    }
+
+    /** Whether messages wait so long that they should get {@link SpareCopies}, and actors of another node could take those. */
+    public boolean needsSpareCopies(long now) {
+        return longestWaitNanos(now) >= SpareCopies.BACKLOG_NANOS
+                && ongoing.replicas().replicas().stream().anyMatch(it -> !it.isHere());
+    }
+
+    /** @param wakeSender runs under the handle's lock when copies must be dropped */
+    public SpareCopies beginSpareCopies(Runnable wakeSender, long now) {
+        SpareCopies copies = new SpareCopies(ongoing, backlog, wakeSender, now);
+        backlog.copies = copies;
+        return copies;
+    }
+
+    public void endSpareCopies() {
+        Objects.requireNonNull(backlog.copies).end();
+        backlog.copies = null;
     }
 
     /** From now on, messages wait for no slot. */
@@ -255,6 +274,9 @@ public final class MessageRouting {
         backlog.staying.review(now);
         if (hasNewKeepers || ongoing.waiting() != before || backlog.hasUnlocked()) {
             dispatcher.slotFreed(now);
+        }
+        if (backlog.copies != null) {
+            backlog.copies.review(now);
         }
         needs.reportIfDue(now);
     }

@@ -3,6 +3,7 @@ package io.swell.handle.routing;
 import io.swell.handle.choice.EvenShares;
 import io.swell.handle.choice.RunningReplicas;
 import io.swell.shared.load.RouterNeeds;
+import io.swell.shared.load.RouterNeeds.Demand;
 import io.swell.shared.load.RouterNeeds.Staying;
 import io.swell.shared.load.RouterNeeds.Unseen;
 import org.jspecify.annotations.Nullable;
@@ -47,10 +48,13 @@ final class NeedsReporter {
         int queued = backlog.stayingQueued(now);
         boolean hasStaying = queued > 0 || staying.found() != reportedStays;
         Unseen unseen = unseen();
-        if (!hasBroadcast && !hasStaying && !hasSaturatedStream && unseen == Unseen.NONE) {
+        Demand demand = hasSaturatedStream
+                ? Demand.SATURATED
+                : backlog.behindKeys() > 0 && !ongoing.hasWaiting() ? Demand.BOUND_BY_KEYS : Demand.AS_COUNTED;
+        if (!hasBroadcast && !hasStaying && demand == Demand.AS_COUNTED && unseen == Unseen.NONE) {
             return;
         }
-        boolean isPressing = hasBroadcast || hasStaying || hasSaturatedStream || unseen == Unseen.WITHOUT_POOL;
+        boolean isPressing = hasBroadcast || hasStaying || demand != Demand.AS_COUNTED || unseen == Unseen.WITHOUT_POOL;
 
         RouterNeeds last = reported;
         if (last == null
@@ -65,7 +69,7 @@ final class NeedsReporter {
                     hasStaying ? state(queued, now) : Staying.NONE,
                     queued,
                     unseen,
-                    hasSaturatedStream);
+                    demand);
             hasSaturatedStream = false;
             reportedNumber = backlog.lastNumber();
             reportedNanos = now;

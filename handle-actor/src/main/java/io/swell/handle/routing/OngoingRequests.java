@@ -10,6 +10,7 @@ import io.swell.handle.queue.Call;
 import io.swell.handle.queue.CallListener;
 import io.swell.handle.queue.CallQueue;
 import io.swell.handle.queue.OpenAttempts;
+import io.swell.handle.queue.RoutedMessage;
 import io.swell.handle.queue.WaitingMemory;
 import io.swell.handle.replicas.ReplicaLoad;
 import io.swell.handle.statistics.CallEvent;
@@ -23,10 +24,12 @@ import io.swell.shared.protocol.RequestOutcome.Failure;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,6 +120,13 @@ public final class OngoingRequests {
     /** Calls and messages that count as load. */
     int counted() {
         return meter.ongoing();
+    }
+
+    /** Those that have left the backlog, and have not ended. */
+    Stream<RoutedMessage> messagesWithAttempts() {
+        return Stream.concat(
+                        attempts.withSlots().stream(), Objects.requireNonNull(backlog).order.waitingAgain().stream())
+                .flatMap(attempt -> attempt.call().run().messages().stream());
     }
 
     /** Whether streams of responses still count as load. */

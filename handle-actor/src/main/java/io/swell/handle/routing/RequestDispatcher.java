@@ -13,6 +13,7 @@ import io.swell.handle.queue.Attempt.Due;
 import io.swell.handle.queue.Attempt.Stage;
 import io.swell.handle.queue.Call;
 import io.swell.handle.queue.CallQueue;
+import io.swell.handle.queue.RoutedMessage;
 import io.swell.handle.queue.WaitingMemory;
 import io.swell.handle.replicas.Nanos;
 import io.swell.handle.replicas.ReplicaLoad;
@@ -368,7 +369,7 @@ public final class RequestDispatcher {
             running.history().suspects().given(replica, attempt.call().size(), running.replicas(), now);
         }
         if (backlog != null && SuspectShares.isInOutage(replica, running.replicas())) {
-            attempt.call().run().messages().forEach(it -> it.wasProbe = true);
+            attempt.call().run().messages().forEach(RoutedMessage::probes);
         }
         if (running.history().shares().appliesTo(running.replicas())) {
             running.history()

@@ -1,5 +1,7 @@
 package io.swell.handle.size;
 
+import akka.actor.ActorPath;
+import akka.actor.RootActorPath;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Adapter;
 import io.swell.handle.queue.WaitingMemory.Part;
@@ -7,6 +9,7 @@ import io.swell.handle.queue.WaitingMemory.Size;
 import io.swell.shared.transport.ReplyRef;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +26,9 @@ public final class RequestSize {
 
     private static final int MOST_OBJECTS = 2_000;
     private static final int MOST_LEVELS = 64;
+
+    /** The names of Akka's references that stand for no actor. */
+    private static final Set<String> UNREAD = Set.of("ignore", "deadLetters");
 
     private final List<Part> largeParts = new ArrayList<>(0);
 
@@ -94,11 +100,16 @@ public final class RequestSize {
 
     private static boolean isLocalActor(Object value) {
         Object ref = value instanceof ActorRef<?> typed ? classicOf(typed) : value;
-        // The path of a ReplyRef costs an ask.
-        return ref instanceof ReplyRef
-                || (ref instanceof akka.actor.ActorRef classic
-                        && classic.path().address().hasLocalScope())
-                || (ref instanceof ActorRef<?> other && other.path().address().hasLocalScope());
+        if (ref instanceof ReplyRef) { // its path costs an ask
+            return true;
+        }
+        return (ref instanceof akka.actor.ActorRef classic && isOfLocalReader(classic.path()))
+                || (ref instanceof ActorRef<?> other && isOfLocalReader(other.path()));
+    }
+
+    private static boolean isOfLocalReader(ActorPath path) {
+        return path.address().hasLocalScope()
+                && !(path.parent() instanceof RootActorPath && UNREAD.contains(path.name()));
     }
 
     /** A reference of a test kit has no classic one. */

@@ -120,7 +120,7 @@ class BacklogTakerTest {
             ActorRef<TransferMessage.TakeOver> takers) {
         TestProbe<TransferMessage.TakeOverAnswer> answers = kit.createTestProbe();
         takers.tell(new TransferMessage.TakeOver(
-                new DeploymentId("mails"), 9_000, handle.getRef(), receipts, answers.getRef()));
+                new DeploymentId("mails"), 9_000, false, handle.getRef(), receipts, answers.getRef()));
         return answers.receiveMessage().taker();
     }
 }

@@ -5,9 +5,12 @@ import static io.swell.handle.routing.DrivenHandle.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.handle.queue.Attempt;
+import io.swell.handle.queue.Call;
+import io.swell.handle.queue.MessageKeys;
 import io.swell.handle.queue.RoutedMessage;
 import io.swell.handle.replicas.Nanos;
 import io.swell.handle.replicas.ReplicaLoad;
+import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.load.LoadCounters;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
@@ -33,8 +36,10 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -53,8 +58,13 @@ class DrawnMessagesTest {
         TAIL_GIVEN_BACK,
         ASKED_FOR_PACE,
         PASSED_BY_ANOTHER_ROUTER,
-        GIVEN_UP
+        GIVEN_UP,
+        REPEATED,
+        COPIED
     }
+
+    /** Of 300 messages: those that free actors, and those of a few round trips, are about to begin. */
+    private static final int MOST_WITHOUT_COPY = 150;
 
     private final Set<Seen> seen = EnumSet.noneOf(Seen.class);
 
@@ -109,6 +119,78 @@ class DrawnMessagesTest {
         });
     }
 
+    @Test
+    void aKeysMessageBeginsWhenTheOneBeforeItHasEndedAndNoBroadcastPassesIt() {
+        Seeds.check(300, random -> {
+            Day day = new Day(random, false)
+                    .withKeys(number -> MessageKeys.forOrder(number % 7 == 0 ? null : number * number % 23));
+            day.all().stream().filter(any -> random.nextInt(40) == 0).forEach(day.broadcasts::add);
+            day.play();
+
+            assertThat(day.handled()).containsAll(day.all());
+            assertThat(day.begunByKey.values())
+                    .allSatisfy(numbers -> assertThat(numbers).isSorted().doesNotHaveDuplicates());
+            assertThat(day.overlaps).isEmpty();
+        });
+    }
+
+    @Test
+    void withIdempotenceAMessageOutlivesItsReplicaAndStaysAheadOfItsKey() {
+        Seeds.check(300, random -> {
+            Day day = new Day(random, true).withKeys(number -> MessageKeys.forOrder(number % 11));
+            day.isIdempotent = true;
+            day.play();
+
+            assertThat(day.begunByKey.values())
+                    .allSatisfy(numbers -> assertThat(numbers).isSorted());
+            assertThat(day.overlaps).isEmpty();
+            // All replicas share a node here, so a message has two attempts.
+            assertThat(day.lostWithReplica)
+                    .allSatisfy((_, losses) -> assertThat(losses).isOne());
+            assertThat(day.givenUp).containsAll(day.lostWithReplica.keySet());
+            if (day.events.contains(CallEvent.RETRY_REPLICA_LOST)) {
+                seen.add(Seen.REPEATED);
+            }
+        });
+
+        assertThat(seen).contains(Seen.REPEATED);
+    }
+
+    @Test
+    void aHashKeyStaysOnItsActorAndInOrder() {
+        Seeds.check(100, random -> {
+            Day day = new Day(random, false).withKeys(number -> MessageKeys.forActor(number % 17));
+            day.mostMoves = 0;
+            day.play();
+
+            assertThat(day.handled()).isEqualTo(day.all());
+            assertThat(day.actors.values().stream()
+                            .flatMap(actor ->
+                                    actor.received.stream().map(it -> it % 17).distinct()))
+                    .doesNotHaveDuplicates();
+        });
+    }
+
+    @Test
+    void aHolderNeverHasAMessageThatHasBegunAndHasNearlyAllThatHaveWaitedLong() {
+        Seeds.check(200, random -> {
+            int kind = random.nextInt(3);
+            Day day = new Day(random, false)
+                    .withKeys(number -> kind == 0
+                            ? MessageKeys.NONE
+                            : kind == 1 ? MessageKeys.forOrder(number % 13) : MessageKeys.forActor(number % 13));
+            day.mostMoves = kind == 2 ? 0 : day.mostMoves;
+            day.keepsCopies = true;
+            day.play();
+
+            assertThat(day.handled()).isEqualTo(day.all());
+            assertThat(day.begunWithCopy).isEmpty();
+            assertThat(day.mostWithoutCopy).isLessThan(MOST_WITHOUT_COPY);
+        });
+
+        assertThat(seen).contains(Seen.COPIED);
+    }
+
     private record Event(long nanos, long number, Runnable action) {}
 
     private record Request(long id, long after, boolean isForced, List<Integer> run) {}
@@ -155,7 +237,7 @@ class DrawnMessagesTest {
         private final boolean hasFaults;
         private final int slots;
         private final double fullShare;
-        private final double othersShare;
+        private double othersShare;
         private final long workNanos;
         private final MessageRouting routing = new MessageRouting(dispatcher, Nanos.LONGEST, () -> CallContext.NONE);
         private final PriorityQueue<Event> agenda =
@@ -169,6 +251,24 @@ class DrawnMessagesTest {
         private final List<RoutedMessage.Source> routers;
         private long now;
         private long lastEvent;
+        private int mostMoves = 12;
+        private boolean isIdempotent;
+        private IntToLongFunction keys = _ -> MessageKeys.NONE;
+        private final Map<Long, List<Integer>> begunByKey = new HashMap<>();
+
+        /** By key, the actor and the request of its latest message. */
+        private final Map<Long, Map.Entry<Actor, Long>> latestOfKey = new HashMap<>();
+
+        private final List<Integer> overlaps = new ArrayList<>();
+
+        /** Those that were given up for that, each with its earlier losses. */
+        private final Map<Integer, Integer> lostWithReplica = new HashMap<>();
+
+        private boolean keepsCopies;
+        private final List<RoutedMessage> routed = new ArrayList<>();
+        private final Set<Long> atHolder = new HashSet<>();
+        private final List<Integer> begunWithCopy = new ArrayList<>();
+        private long mostWithoutCopy;
 
         Day(SplittableRandom random, boolean hasFaults) {
             this.random = random;
@@ -182,8 +282,76 @@ class DrawnMessagesTest {
                     .toList();
         }
 
+        /** Other routees get no messages with keys. */
+        Day withKeys(IntToLongFunction ofNumber) {
+            keys = ofNumber;
+            othersShare = 0;
+            return this;
+        }
+
+        private long keyOf(int number) {
+            return broadcasts.contains(number) ? MessageKeys.NONE : keys.applyAsLong(number);
+        }
+
+        private boolean hasOrderKey(int number) {
+            return keyOf(number) != MessageKeys.NONE && !MessageKeys.isForActor(keyOf(number));
+        }
+
+        /** Plays a {@code CopySender}, and its holder a few milliseconds away. */
+        private void keepCopies() {
+            Runnable[] drop = new Runnable[1];
+            SpareCopies copies = routing.beginSpareCopies(() -> at(now, drop[0]), now);
+            drop[0] = () -> {
+                List<Long> ranges = copies.toDrop(now);
+                if (!ranges.isEmpty()) {
+                    at(now + random.nextLong(3 * MILLI), () -> {
+                        for (int i = 0; i < ranges.size(); i += 2) {
+                            LongStream.rangeClosed(ranges.get(i), ranges.get(i + 1))
+                                    .forEach(atHolder::remove);
+                        }
+                        at(now + random.nextLong(3 * MILLI), () -> {
+                            copies.dropped(now);
+                            dispatcher.slotFreed(now);
+                            drop[0].run();
+                        });
+                    });
+                }
+            };
+            copyEachTick(copies, drop[0]);
+        }
+
+        private void copyEachTick(SpareCopies copies, Runnable drop) {
+            drop.run();
+            for (List<RoutedMessage> due = copies.due(_ -> true, now);
+                    !due.isEmpty();
+                    due = copies.due(_ -> true, now)) {
+                assertThat(copies.copied(due.size())).isTrue();
+                due.forEach(message -> atHolder.add(message.number));
+                seen.add(Seen.COPIED);
+            }
+            mostWithoutCopy = Math.max(
+                    mostWithoutCopy,
+                    routed.stream()
+                            .filter(it ->
+                                    now - it.arrivedNanos > SECOND && !it.wasSent() && !atHolder.contains(it.number))
+                            .count());
+            if (routed.size() < MESSAGES || ongoing.unanswered() > 0) {
+                at(now + 100 * MILLI, () -> copyEachTick(copies, drop));
+            }
+        }
+
+        @Override
+        public void answered(Call call, RequestOutcome outcome, long queuedNanos, long atReplicaNanos, long tookNanos) {
+            if (outcome instanceof RequestOutcome.ReplicaDied) {
+                call.run().messages().forEach(it -> lostWithReplica.put((Integer) it.content(), it.losses()));
+            }
+        }
+
         Day play() {
             routing.shareWith(this);
+            if (keepsCopies) {
+                keepCopies();
+            }
             IntStream.range(0, Seeds.between(random, 1, 4)).forEach(any -> start());
             long time = 0;
             for (int next = 0; next < MESSAGES; ) {
@@ -192,10 +360,10 @@ class DrawnMessagesTest {
                 time += random.nextBoolean() ? random.nextLong(20 * MILLI) : 0;
                 at(time, () -> send(batch));
             }
-            for (int moves = random.nextInt(12); moves > 0; moves--) {
+            for (int moves = mostMoves == 0 ? 0 : random.nextInt(mostMoves); moves > 0; moves--) {
                 at(random.nextLong(2 * time), this::move);
             }
-            if (random.nextInt(4) == 0) {
+            if (random.nextInt(4) == 0 && !keepsCopies) {
                 at(random.nextLong(2 * time), routing::handOver);
             }
             while ((!agenda.isEmpty() || ongoing.unanswered() > 0) && now < 3_600 * SECOND) {
@@ -207,7 +375,7 @@ class DrawnMessagesTest {
                 actor.received.stream()
                         .collect(Collectors.groupingBy(this::routerOf))
                         .values()
-                        .forEach(ofRouter -> assertThat(ofRouter).isSorted());
+                        .forEach(this::requireOrder);
                 if (!actor.received.equals(actor.received.stream().sorted().toList())) {
                     seen.add(Seen.PASSED_BY_ANOTHER_ROUTER);
                 }
@@ -224,6 +392,17 @@ class DrawnMessagesTest {
                 seen.add(Seen.GIVEN_UP);
             }
             return this;
+        }
+
+        /** Messages with order keys pass each other, but no broadcast. One that is repeated has no order. */
+        private void requireOrder(List<Integer> ofRouter) {
+            assertThat(ofRouter.stream().filter(it -> !hasOrderKey(it)).toList())
+                    .isSorted();
+            ofRouter.stream().filter(broadcasts::contains).forEach(broadcast -> {
+                int place = ofRouter.indexOf(broadcast);
+                assertThat(ofRouter.subList(0, place)).allMatch(it -> it < broadcast);
+                assertThat(ofRouter.subList(place, ofRouter.size())).allMatch(it -> it >= broadcast);
+            });
         }
 
         private void step() {
@@ -258,14 +437,12 @@ class DrawnMessagesTest {
             numbers.stream()
                     .filter(broadcasts::contains)
                     .forEach(number -> listed.forEach(actor -> actor.owed.add(number)));
-            routing.route(
-                    numbers.stream()
-                            .map(number -> new RoutedMessage(
-                                    number, null, routerOf(number), broadcasts.contains(number) ? toAll : null))
-                            .toList(),
-                    null,
-                    now,
-                    now);
+            List<RoutedMessage> messages = numbers.stream()
+                    .map(number -> RoutedMessage.of(
+                            number, null, routerOf(number), broadcasts.contains(number) ? toAll : null, keyOf(number)))
+                    .toList();
+            routed.addAll(messages);
+            routing.route(messages, null, now, now);
         }
 
         @Override
@@ -321,8 +498,11 @@ class DrawnMessagesTest {
 
         private void publish() {
             route(
-                    Loads.held(Loads.table(
-                            slots, listed.stream().map(actor -> actor.load).toList())),
+                    Loads.idempotent(
+                            Loads.held(Loads.table(
+                                    slots,
+                                    listed.stream().map(actor -> actor.load).toList())),
+                            isIdempotent),
                     now);
             routing.followRoutes(now);
         }
@@ -384,6 +564,22 @@ class DrawnMessagesTest {
             int kept = !isForced && random.nextInt(8) == 0 ? Seeds.between(random, 1, run.size()) : run.size();
             actor.arrivals.taken("router", id);
             actor.received.addAll(run.subList(0, kept));
+            for (int number : run.subList(0, kept)) {
+                if (atHolder.contains(routed.get(number).number)) {
+                    begunWithCopy.add(number);
+                }
+                if (hasOrderKey(number)) {
+                    begunByKey
+                            .computeIfAbsent(keyOf(number), _ -> new ArrayList<>())
+                            .add(number);
+                    Map.Entry<Actor, Long> before = latestOfKey.put(keyOf(number), Map.entry(actor, id));
+                    if (before != null
+                            && !before.getKey().hasEnded
+                            && (before.getKey().running.contains(before.getValue()) || before.getValue() == id)) {
+                        overlaps.add(number);
+                    }
+                }
+            }
             actor.running.add(id);
             if (kept < run.size()) {
                 giveBackTail(actor, id, kept);

@@ -8,6 +8,8 @@ import io.swell.handle.queue.Call;
 import io.swell.handle.queue.RoutedMessage;
 import io.swell.handle.replicas.ReplicaLoad;
 import io.swell.handle.replicas.WaitingLine;
+import io.swell.shared.config.BatchConfig;
+import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
@@ -18,6 +20,7 @@ import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -64,6 +67,16 @@ public final class Loads {
 
     static RunningReplicas held(RunningReplicas old) {
         return with(old, limits -> limits.withHold(BroadcastHold.HELD));
+    }
+
+    static RunningReplicas idempotent(RunningReplicas old, boolean is) {
+        RoutingConfig routing =
+                new RoutingConfig(is, 0.2, OptionalInt.empty(), true, BatchConfig.DEFAULT, false, false);
+        return with(
+                old,
+                limits -> new RoutingLimits(
+                                limits.maxOngoingRequests(), limits.maxQueuedRequests(), limits.sloWait(), routing)
+                        .withHold(limits.hold()));
     }
 
     public static void fill(ReplicaLoad replica, int slots) {

@@ -65,8 +65,13 @@ class StayingMessagesTest {
         story.finish(far);
         assertThat(story.got(far)).containsExactly(1, 3, 5);
         assertThat(story.needs.getLast())
-                .isEqualTo(
-                        new RouterNeeds(Loads.ECHO, false, Staying.WITHOUT_ACTOR, 3, RouterNeeds.Unseen.NONE, false));
+                .isEqualTo(new RouterNeeds(
+                        Loads.ECHO,
+                        false,
+                        Staying.WITHOUT_ACTOR,
+                        3,
+                        RouterNeeds.Unseen.NONE,
+                        RouterNeeds.Demand.AS_COUNTED));
 
         story.isUnsendable = number -> true;
         story.has(here, far).send(1);
@@ -121,8 +126,13 @@ class StayingMessagesTest {
             story.pass(2 * NeedsReporter.OVERDUE_NANOS);
 
             assertThat(story.needs.getLast())
-                    .isEqualTo(
-                            new RouterNeeds(Loads.ECHO, false, Staying.OVERDUE, 100, RouterNeeds.Unseen.NONE, false));
+                    .isEqualTo(new RouterNeeds(
+                            Loads.ECHO,
+                            false,
+                            Staying.OVERDUE,
+                            100,
+                            RouterNeeds.Unseen.NONE,
+                            RouterNeeds.Demand.AS_COUNTED));
         }
     }
 

@@ -35,6 +35,7 @@ import io.swell.node.entities.LocalEntities;
 import io.swell.node.health.NodeHealth;
 import io.swell.node.management.ControllerClient;
 import io.swell.node.management.ManagementEndpoint;
+import io.swell.node.membership.SurvivingSide;
 import io.swell.node.metrics.NodeMetrics;
 import io.swell.node.metrics.WorkerMeters;
 import io.swell.node.providers.ProcessPools;
@@ -384,6 +385,11 @@ public final class ProcessParts implements HandleRegistry {
     @Override
     public boolean mayRun(DeploymentId deployment) {
         return host.isPresent() && handlers.registered(deployment).isPresent();
+    }
+
+    @Override
+    public boolean isOnSurvivingSide() {
+        return SurvivingSide.isHere(system);
     }
 
     @Override

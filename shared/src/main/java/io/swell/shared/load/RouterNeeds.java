@@ -11,7 +11,7 @@ import io.swell.shared.id.DeploymentId;
  * @param staying the state of the messages that cannot leave the process
  * @param stayingQueued how many of those wait
  * @param unseen whether messages have gone to actors whose work Swell cannot see
- * @param isSaturated whether a stream would send more if the actors took more
+ * @param demand what the open messages say of the demand
  */
 public record RouterNeeds(
         DeploymentId deployment,
@@ -19,7 +19,7 @@ public record RouterNeeds(
         Staying staying,
         int stayingQueued,
         Unseen unseen,
-        boolean isSaturated) {
+        Demand demand) {
 
     /** From the least pressing on. */
     public enum Staying {
@@ -43,6 +43,15 @@ public record RouterNeeds(
         WITHOUT_POOL
     }
 
+    /** From the least pressing on. */
+    public enum Demand {
+        AS_COUNTED,
+        /** Messages wait for their keys. So a full actor is no sign that a further one would get work. */
+        BOUND_BY_KEYS,
+        /** A stream would send more if the actors took more. */
+        SATURATED
+    }
+
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public RouterNeeds {}
 
@@ -59,6 +68,6 @@ public record RouterNeeds(
                 staying.compareTo(other.staying) > 0 ? staying : other.staying,
                 Math.max(stayingQueued, other.stayingQueued),
                 unseen.compareTo(other.unseen) > 0 ? unseen : other.unseen,
-                isSaturated || other.isSaturated);
+                demand.compareTo(other.demand) > 0 ? demand : other.demand);
     }
 }

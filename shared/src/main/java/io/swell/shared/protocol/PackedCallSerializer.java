@@ -159,6 +159,7 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
         out.number(routed.messages());
         out.flag(routed.broadcast());
         out.list(routed.keys(), out::number);
+        out.list(routed.numbers(), out::number);
     }
 
     private Routed readRouted(PackedInput in) {
@@ -168,6 +169,7 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
                 in.flag() ? Optional.of(readRef(in)) : Optional.empty(),
                 (int) in.number(),
                 in.flag(),
+                in.list(in::number),
                 in.list(in::number));
     }
 

@@ -188,6 +188,7 @@ public sealed interface ReplicaCommand {
      * @param messages in the request, which is a {@link io.swell.shared.protocol.runs.MessageRun} if there are several
      * @param broadcast whether it is one. A replica is not told so if the deployment has {@code stateless-broadcasts}
      * @param keys of the messages, if they go to another node's queue and any has one
+     * @param numbers of the messages at their handle, if they are spare copies
      */
     record Routed(
             @JsonInclude(Include.NON_DEFAULT) long after,
@@ -197,18 +198,22 @@ public sealed interface ReplicaCommand {
             @JsonInclude(Include.NON_DEFAULT) boolean broadcast,
 
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            List<Long> keys) {
+            List<Long> keys,
+
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<Long> numbers) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Routed {}
 
         /** For a replica. */
         public Routed(long after, boolean forced, Optional<ActorRef<Object>> sender, int messages, boolean broadcast) {
-            this(after, forced, sender, messages, broadcast, List.of());
+            this(after, forced, sender, messages, broadcast, List.of(), List.of());
         }
 
-        public Routed withKeys(List<Long> ofMessages) {
-            return new Routed(after, forced, sender, messages, broadcast, ofMessages);
+        /** The same for the queue of another node. */
+        public Routed with(List<Long> itsKeys, List<Long> itsNumbers) {
+            return new Routed(after, forced, sender, messages, broadcast, itsKeys, itsNumbers);
         }
     }
 

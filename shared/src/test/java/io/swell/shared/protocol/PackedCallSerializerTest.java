@@ -58,7 +58,8 @@ class PackedCallSerializerTest {
                         new OutsideCaller("n", Map.of("h", "v")),
                         ThreadContext.NONE),
                 CallChain.NONE.through("a").withCycle("a → a").again().withPriority(-1),
-                Optional.of(new Routed(4, false, Optional.of(HANDLE.unsafeUpcast()), 1, true, List.of(1L << 33))));
+                Optional.of(new Routed(
+                        4, false, Optional.of(HANDLE.unsafeUpcast()), 1, true, List.of(1L << 33), List.of(12L))));
     }
 
     private static RequestCompleted response() throws NotSerializableException {

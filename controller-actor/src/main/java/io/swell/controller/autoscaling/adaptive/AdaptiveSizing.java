@@ -68,6 +68,7 @@ public final class AdaptiveSizing {
     private final ExpectedCalls expectedCalls = new ExpectedCalls();
     private final Hold held = new Hold(HOLD_SECONDS);
     private final Hold heldCalls = new Hold(HOLD_SECONDS);
+    private final Hold mostOpen = new Hold(ArrivalRate.MEAN_SECONDS);
 
     private double waitSeconds;
     private double allowedShare;
@@ -157,6 +158,10 @@ public final class AdaptiveSizing {
         worthKeeping = WholeReplicas.up(need.sum() + margin(interval.slots()));
         boolean isTrickle = cost.hasFewCalls() && interval.queued() <= interval.slots() * interval.busy();
         int most = !cost.isCold() ? maxReplicas : Math.max(1, isTrickle ? 0 : 2 * interval.replicas());
+        if (facts.account().isBoundByKeys()) { // a hot key fills its actor, and has no use for a reserve
+            mostOpen.add(open, now);
+            most = Math.clamp(mostOpen.highest(), 1, most);
+        }
         held.add(Math.min(most, Math.max(need.replicas(), Math.min(held.highest(), worthKeeping))), now);
         expectedCalls.size(need, withExpected, interval.slots(), most, now);
         if (!cost.isCold() && !interval.isStalled()) {

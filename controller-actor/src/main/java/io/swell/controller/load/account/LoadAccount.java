@@ -21,6 +21,7 @@ import io.swell.controller.load.throughput.KeptTotals;
 import io.swell.controller.load.throughput.Totals;
 import io.swell.controller.load.throughput.Trial;
 import io.swell.shared.load.HoldUp;
+import io.swell.shared.load.RouterNeeds;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import io.swell.shared.protocol.hosts.ActorUse;
 import java.util.Objects;
@@ -43,6 +44,9 @@ public final class LoadAccount {
 
     /** Long calls cause no load reports. */
     private static final long LONGEST_STEP_MICROS = 2_500_000;
+
+    /** The rate of messages that have waited for their keys fades within this time. */
+    private static final long BOUND_MICROS = 30_000_000;
 
     private final MeasuredCalls calls = new MeasuredCalls();
     private final Stall stall = new Stall(calls.usual());
@@ -74,6 +78,7 @@ public final class LoadAccount {
     private boolean lacksProcess;
     private int replicas;
     private long saturatedUntilMicros = Long.MIN_VALUE;
+    private long boundUntilMicros = Long.MIN_VALUE;
     private double requestsOfReplica;
     private long reportedUntilMicros = Long.MAX_VALUE;
 
@@ -165,11 +170,21 @@ public final class LoadAccount {
         return hasBacklog;
     }
 
-    /** A stream would send more if the actors took more. Its handle repeats that every second. */
-    public void streamIsSaturated(long nowMicros) {
-        saturatedUntilMicros = nowMicros + LONGEST_STEP_MICROS;
+    /** Takes in what a handle of routers repeats every second. */
+    public void take(RouterNeeds.Demand demand, long nowMicros) {
+        switch (demand) {
+            case SATURATED -> saturatedUntilMicros = nowMicros + LONGEST_STEP_MICROS;
+            case BOUND_BY_KEYS -> boundUntilMicros = nowMicros + BOUND_MICROS;
+            case AS_COUNTED -> {}
+        }
     }
 
+    /** Whether messages have lately waited for their keys while none waited for an actor. */
+    public boolean isBoundByKeys() {
+        return latestOfActors != null && latestOfActors().atMicros() < boundUntilMicros;
+    }
+
+    /** Whether a stream would send more if the actors took more. */
     public boolean hasSaturatedStream() {
         return latestOfActors != null && latestOfActors().atMicros() < saturatedUntilMicros;
     }

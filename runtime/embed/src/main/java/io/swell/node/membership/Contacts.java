@@ -4,11 +4,8 @@ import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import io.swell.node.membership.Founding.Contact;
+import io.swell.shared.probes.ClusterPorts;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -20,8 +17,6 @@ import java.util.stream.Collectors;
  * log each attempt to connect.
  */
 final class Contacts {
-
-    private static final int CONNECT_MILLIS = 1_000;
 
     private Contacts() {}
 
@@ -42,14 +37,8 @@ final class Contacts {
 
     /** Blocks for up to a second. */
     static Contact connect(Address node) {
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(
-                    new InetSocketAddress(
-                            node.getHost().orElseThrow(), node.getPort().orElseThrow()),
-                    CONNECT_MILLIS);
-            return Contact.SILENT;
-        } catch (ConnectException refused) {
-            return Contact.REFUSED;
+        try {
+            return ClusterPorts.accepts(node) ? Contact.SILENT : Contact.REFUSED;
         } catch (IOException _) {
             return Contact.UNREACHABLE;
         }
