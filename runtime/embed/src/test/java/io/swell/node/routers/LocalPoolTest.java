@@ -22,11 +22,14 @@ import akka.pattern.Patterns;
 import akka.routing.AdjustPoolSize;
 import akka.routing.Broadcast;
 import akka.routing.BroadcastPool;
+import akka.routing.ConsistentHashingRouter.ConsistentHashable;
 import akka.routing.ConsistentHashingRouter.ConsistentHashableEnvelope;
 import akka.routing.FromConfig;
 import akka.routing.GetRoutees;
+import akka.routing.RoundRobinPool;
 import akka.routing.Routees;
 import akka.testkit.javadsl.TestKit;
+import com.typesafe.config.ConfigFactory;
 import io.swell.PoolNodes;
 import io.swell.Swell;
 import io.swell.node.LoggedLines;
@@ -38,8 +41,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -76,6 +81,9 @@ class LocalPoolTest {
               ordered.autoscaling.max-replicas = 4
               shared.autoscaling.max-replicas = 4
               held.autoscaling.max-replicas = 4
+              hashed.autoscaling.max-replicas = 4
+              in-order.autoscaling.max-replicas = 4
+              typed-in-order.autoscaling.max-replicas = 4
               stateless { stateless-broadcasts = true, autoscaling.max-replicas = 4 }
               brief.autoscaling { max-replicas = 4, keep-after-peak = 1s }
               buffers.autoscaling.max-replicas = 2
@@ -372,6 +380,94 @@ class LocalPoolTest {
 
         assertThat(log.all().stream().skip(earlierLines))
                 .noneMatch(line -> line.contains("receipts") && line.matches("(?s).*(fail|another node).*"));
+    }
+
+    private record Entry(String account, int number) implements ConsistentHashable {
+        @Override
+        public Object consistentHashKey() {
+            return account;
+        }
+    }
+
+    /** Notes who has begun which entry, and the entries that have begun before the one before them had ended. */
+    private static final class Ledger {
+        static final int ACCOUNTS = 12;
+        static final List<Entry> ENTRIES = IntStream.range(0, 360)
+                .mapToObj(it -> new Entry("account " + it % ACCOUNTS, it / ACCOUNTS))
+                .toList();
+
+        final Map<String, Set<Object>> actors = new ConcurrentHashMap<>();
+        final Map<String, Integer> ended = new ConcurrentHashMap<>();
+        final List<Entry> early = new CopyOnWriteArrayList<>();
+        final CountDownLatch open = new CountDownLatch(ENTRIES.size());
+
+        void book(Entry entry, Object actor) throws InterruptedException {
+            actors.computeIfAbsent(entry.account(), _ -> ConcurrentHashMap.newKeySet())
+                    .add(actor);
+            if (ended.getOrDefault(entry.account(), 0) != entry.number()) {
+                early.add(entry);
+            }
+            Thread.sleep(Math.floorMod(entry.hashCode(), 7));
+            ended.merge(entry.account(), 1, Integer::sum);
+            open.countDown();
+        }
+
+        void requireOrder() throws InterruptedException {
+            assertThat(open.await(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(early).isEmpty();
+            assertThat(actors.values().stream().flatMap(Set::stream).distinct()).hasSizeGreaterThan(1);
+        }
+    }
+
+    @Test
+    void aHashKeyStaysOnItsActorAndThePoolHoldsItsSize() throws InterruptedException {
+        Ledger ledger = new Ledger();
+        ActorRef pool = node.actorOf(
+                Swell.pool("hashed", 2, actor((self, entry) -> ledger.book((Entry) entry, self.getSelf()))));
+
+        Ledger.ENTRIES.forEach(it -> pool.tell(
+                it.number() % 2 == 0 ? it : new ConsistentHashableEnvelope(it, it.account()), ActorRef.noSender()));
+
+        ledger.requireOrder();
+        assertThat(ledger.actors.values()).allMatch(ofAccount -> ofAccount.size() == 1);
+        assertThat(size(pool)).isEqualTo(4);
+    }
+
+    @Test
+    void anOrderKeyTakesAnyFreeActorAndThePoolEndsBehindItsMessages() throws InterruptedException {
+        Ledger ledger = new Ledger();
+        ActorRef pool = node.actorOf(Swell.pool(
+                "in-order",
+                new RoundRobinPool(3),
+                actor((self, entry) -> ledger.book((Entry) entry, self.getSelf())),
+                it -> ((Entry) it).account()));
+
+        Ledger.ENTRIES.forEach(it -> pool.tell(it, node.deadLetters()));
+        pool.tell(PoisonPill.getInstance(), ActorRef.noSender());
+
+        ledger.requireOrder();
+        assertThat(ledger.actors.values()).anyMatch(ofAccount -> ofAccount.size() > 1);
+    }
+
+    @Test
+    void aTypedPoolKeepsTheOrderOfItsKeysAlsoWithoutACluster() throws InterruptedException {
+        ActorSystem plain = ActorSystem.create("plain", ConfigFactory.parseString("akka.actor.provider = local"));
+        try {
+            for (ActorSystem system : List.of(node, plain)) {
+                Ledger ledger = new Ledger();
+                Behavior<Entry> clerk = Behaviors.receive((context, entry) -> {
+                    ledger.book(entry, context.getSelf());
+                    return Behaviors.same();
+                });
+
+                Ledger.ENTRIES.forEach(
+                        Adapter.spawnAnonymous(system, Swell.pool("typed-in-order", 3, clerk, Entry::account))::tell);
+
+                ledger.requireOrder();
+            }
+        } finally {
+            plain.terminate();
+        }
     }
 
     @Test
