@@ -99,6 +99,11 @@
     </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-stream-typed_${scala.binary}</artifactId>
+      <version>${akka.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-cluster-sharding-typed_${scala.binary}</artifactId>
       <version>${akka.version}</version>
     </dependency>

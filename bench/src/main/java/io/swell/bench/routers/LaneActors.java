@@ -1,5 +1,6 @@
 package io.swell.bench.routers;
 
+import akka.NotUsed;
 import akka.actor.AbstractActor;
 import akka.actor.ActorSystem;
 import akka.actor.Props;
@@ -14,9 +15,15 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Routers;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
+import akka.routing.ConsistentHashingPool;
 import akka.routing.FromConfig;
+import akka.routing.Pool;
+import akka.stream.javadsl.Flow;
+import akka.stream.typed.javadsl.ActorFlow;
 import io.swell.NodeBuilder;
 import io.swell.Swell;
+import io.swell.handle.RouterOptions;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -25,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /** The actors and routers of a lane on one node. Behind each peer, the actors run the same code. */
@@ -61,14 +69,36 @@ final class LaneActors {
     ActorRef<LaneMessage> spawnRouter() {
         if (!lane.peer().worksBetweenNodes()) {
             Props routee = Props.create(Pooled.class, Pooled::new).withDispatcher(lane.dispatcher());
-            return Adapter.toTyped(system.actorOf(FromConfig.getInstance().props(routee), lane.name()));
+            Pool pool = lane.peer() == RouterKind.HASHING_POOL
+                    ? new ConsistentHashingPool(lane.actors())
+                            .withHashMapper(message -> LaneKeys.uneven(((LaneMessage) message).number()))
+                    : FromConfig.getInstance();
+            return Adapter.toTyped(system.actorOf(pool.props(routee), lane.name()));
         }
         Behavior<LaneMessage> router = switch (lane.peer()) {
-            case SWELL -> Swell.get(Adapter.toTyped(system)).router(lane.name(), LaneMessage.class);
+            case SWELL -> Swell.get(Adapter.toTyped(system)).router(lane.name(), LaneMessage.class, options());
             case GROUP -> Routers.group(groupKey()).withRoundRobinRouting();
             default -> producer().narrow();
         };
         return Adapter.spawnAnonymous(system, router);
+    }
+
+    private RouterOptions options() {
+        return switch (lane.kind()) {
+            case UNEVEN_KEYS ->
+                RouterOptions.defaults().withOrderKey(LaneMessage.class, it -> LaneKeys.uneven(it.number()));
+            case HOT_KEY -> RouterOptions.defaults().withOrderKey(LaneMessage.class, _ -> "hot");
+            default -> RouterOptions.defaults();
+        };
+    }
+
+    /** Swell's stage, or else Akka's with 64 asks at a time. */
+    Flow<Integer, LaneMessage.Worked, NotUsed> flow(ActorRef<LaneMessage> router) {
+        BiFunction<Integer, ActorRef<LaneMessage.Worked>, LaneMessage> ask =
+                (number, to) -> new LaneMessage.Asked(number, 0, to);
+        return lane.peer() == RouterKind.SWELL
+                ? Swell.get(system).stage(lane.name(), LaneMessage.class, ask).ordered()
+                : ActorFlow.ask(64, router, Duration.ofMinutes(1), ask::apply);
     }
 
     /** For one of many callers. Round robins would all begin with the same actor. */

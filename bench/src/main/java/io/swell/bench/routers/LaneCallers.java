@@ -4,6 +4,8 @@ import akka.actor.ActorSystem;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.stream.javadsl.Flow;
+import akka.stream.javadsl.Source;
 import io.swell.bench.routers.LaneMessage.Asked;
 import io.swell.bench.routers.LaneMessage.Told;
 import io.swell.bench.routers.LaneMessage.Worked;
@@ -112,6 +114,20 @@ final class LaneCallers {
         for (int i = 0; i < asks; i++) {
             sendMore.accept(caller);
         }
+    }
+
+    /** It ends after so many elements, or after that time. */
+    void stream(Flow<Integer, Worked, ?> asking, int elements, double seconds) {
+        open.set(1);
+        var _ = Source.range(1, elements)
+                .takeWhile(number -> number % 256 > 0 || System.nanoTime() - beganNanos < 1e9 * seconds)
+                .via(asking)
+                .runFold(0, (count, _) -> count + 1, system)
+                .thenAccept(count -> {
+                    repliedNanos = System.nanoTime();
+                    sent.set(count);
+                    open.set(0);
+                });
     }
 
     /** {@code nanos} is the time until a closed load's latest reply. */

@@ -110,6 +110,13 @@ final class LaneDriver {
         callersOf(lane).forEach(jvm -> jvm.ask("saturate", Map.of("lane", lane.name(), "load", load)));
     }
 
+    /** It ends after so many elements, or after that time. */
+    void beginStream(RouterLane lane, int elements, double seconds) {
+        callersOf(lane)
+                .forEach(jvm ->
+                        jvm.ask("stream", Map.of("lane", lane.name(), "elements", elements, "seconds", seconds)));
+    }
+
     /** Waits for the length of a load, and then for its replies. Returns whether all have come. */
     boolean awaitReplies(List<RouterLane> lanes, double loadSeconds, double furtherSeconds) {
         Rig.sleep(Duration.ofMillis((long) (1e3 * loadSeconds)));

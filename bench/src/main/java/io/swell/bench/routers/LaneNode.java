@@ -57,6 +57,12 @@ public final class LaneNode {
                         "saturate",
                         silent(it ->
                                 newLoad(it).saturate(JSON.convertValue(it.path("load"), LaneCallers.ClosedLoad.class))))
+                .on(
+                        "stream",
+                        silent(it -> newLoad(it).stream(
+                                of(it, actors).flow(of(it, routers).getFirst()),
+                                it.path("elements").asInt(),
+                                it.path("seconds").asDouble())))
                 .on("actors", it -> of(it, actors).counts())
                 .on("callers", it -> of(it, latest).counts())
                 .on("waits", it -> Map.of("nanos", of(it, latest).waitNanos()))

@@ -26,8 +26,10 @@ public final class QuickRows {
     /** What most programs have: the threads sleep between two messages. */
     private static final int PACED_RATE = 2_500;
 
+    private static final int STREAM = -1;
+
     /**
-     * @param underWay 0 for {@link #PACED_RATE}
+     * @param underWay 0 for {@link #PACED_RATE}, or {@link #STREAM}
      * @param mostCpu Swell's limit, as a multiple of a group router's
      */
     private record Way(String name, int host, int underWay, int askEvery, double mostCpu) {}
@@ -40,6 +42,10 @@ public final class QuickRows {
             new Way("one-way-remote", 1, 1_000, ASK_EVERY, 0.7),
             new Way("ask-remote", 1, 64, 1, 1.4));
 
+    /** Swell's stage, beside {@code ActorFlow.ask} on the group router. */
+    private static final List<Way> STREAMS =
+            List.of(new Way("stream-local", 0, STREAM, 1, 1.5), new Way("stream-remote", 1, STREAM, 1, 1.5));
+
     private static final List<Way> LOCAL_ASKS = List.of(
             new Way("ask-64-at-a-time", 0, 64, 1, 2),
             new Way("ask-one-at-a-time", 0, 1, 1, 4),
@@ -48,7 +54,10 @@ public final class QuickRows {
     private record Saturated(Way way, RouterLane lane, Samples micros, Samples perSecond) {
 
         void run(LaneDriver lanes, double seconds) {
-            if (way.underWay() == 0) { // it has few messages, and so needs longer
+            if (way.underWay() == STREAM) {
+                lanes.beginStream(lane, Integer.MAX_VALUE - 1, seconds);
+                lanes.requireReplies(List.of(lane), seconds);
+            } else if (way.underWay() == 0) { // it has few messages, and so needs longer
                 lanes.begin(lane, new OpenLoad(PACED_RATE, 3 * seconds, 0, 0, 1));
                 lanes.requireReplies(List.of(lane), 3 * seconds);
             } else {
@@ -67,6 +76,10 @@ public final class QuickRows {
 
     static QuickRows ofRouters(BenchMain.Call call, BenchReport report) {
         return new QuickRows(call, report, WAYS, call.includes("cpu"));
+    }
+
+    static QuickRows ofStreams(BenchMain.Call call, BenchReport report) {
+        return new QuickRows(call, report, STREAMS, true);
     }
 
     /** The CPU time of asks in a single JVM. */
@@ -88,7 +101,8 @@ public final class QuickRows {
                     RouterKind.BALANCING_POOL,
                     RouterKind.PULLING_1000)) {
                 boolean hasRate = isJudged(peer) && way.askEvery() > 1;
-                if (hasRate || (hasCpu && (way.host() == 0 || peer.worksBetweenNodes()))) {
+                boolean fits = way.underWay() == STREAM ? isJudged(peer) : way.host() == 0 || peer.worksBetweenNodes();
+                if (hasRate || (hasCpu && fits)) {
                     saturated.add(new Saturated(
                             way,
                             new RouterLane(way.name(), peer, 1, host, 1, RouterLane.Kind.QUICK),
@@ -144,7 +158,12 @@ public final class QuickRows {
     }
 
     private void reportCpu() {
-        RouterTable table = new RouterTable(report, "Quick actors", "CPU µs", "times group's", "messages/s");
+        RouterTable table = new RouterTable(
+                report,
+                ways.equals(STREAMS) ? "A stream through quick actors" : "Quick actors",
+                "CPU µs",
+                "times group's",
+                "messages/s");
         for (Way way : ways) {
             List<Saturated> peers =
                     saturated.stream().filter(each -> each.way().equals(way)).toList();

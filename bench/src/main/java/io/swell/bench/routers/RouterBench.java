@@ -21,7 +21,11 @@ public final class RouterBench implements Bench {
             "batch",
             "scatter-gather",
             "steady",
-            "calls");
+            "calls",
+            "stream",
+            "long-stream",
+            "keys",
+            "stream-kill");
 
     @Override
     public String question() {
@@ -44,6 +48,18 @@ public final class RouterBench implements Bench {
         sizes.forEach(nodes -> new ScalingRows(call, report, nodes).run());
         if (call.includes("calls")) {
             CallBatchRows.run(call, report);
+        }
+        if (call.includes("stream")) {
+            QuickRows.ofStreams(call, report).run();
+        }
+        if (call.includes("long-stream")) {
+            StreamRows.runLong(call, report);
+        }
+        if (call.includes("keys")) {
+            StreamRows.runKeys(call, report);
+        }
+        if (call.includes("stream-kill")) {
+            StreamKills.run(call, report);
         }
         return report;
     }

@@ -8,6 +8,7 @@ enum RouterKind {
     GROUP,
     SMALLEST_MAILBOX,
     BALANCING_POOL,
+    HASHING_POOL,
     RESIZER,
     EXPLORING_RESIZER,
     PULLING_3,

@@ -23,7 +23,11 @@ record RouterLane(String row, RouterKind peer, int seed, List<Integer> hosts, in
         /** They sleep, and Swell may start as many as the other peers have. */
         SCALING_UP_TO_POOL,
         /** They sleep, and the last host's first actor takes ten times as long. */
-        ONE_SLOW
+        ONE_SLOW,
+        /** They sleep, and their messages have {@link LaneKeys#uneven} keys. */
+        UNEVEN_KEYS,
+        /** The same with one key, and Swell may scale. */
+        HOT_KEY
     }
 
     String name() {
@@ -31,7 +35,10 @@ record RouterLane(String row, RouterKind peer, int seed, List<Integer> hosts, in
     }
 
     boolean scales() {
-        return (kind == Kind.QUICK_AND_SCALING || kind == Kind.SLEEPING_AND_SCALING || kind == Kind.SCALING_UP_TO_POOL)
+        return (kind == Kind.QUICK_AND_SCALING
+                        || kind == Kind.SLEEPING_AND_SCALING
+                        || kind == Kind.SCALING_UP_TO_POOL
+                        || kind == Kind.HOT_KEY)
                 && (peer == RouterKind.SWELL || peer.resizes());
     }
 
@@ -55,6 +62,7 @@ record RouterLane(String row, RouterKind peer, int seed, List<Integer> hosts, in
         return switch (peer) {
             case SWELL -> deployment() + placement();
             case SMALLEST_MAILBOX -> pool(smallest);
+            case HASHING_POOL -> pool("router = consistent-hashing-pool");
             case BALANCING_POOL ->
                 pool("router = balancing-pool, pool-dispatcher { executor = thread-pool-executor,"
                         + " throughput = 100, thread-pool-executor.fixed-pool-size = " + actors + " }");
