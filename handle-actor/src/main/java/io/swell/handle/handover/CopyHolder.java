@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -114,7 +115,7 @@ final class CopyHolder extends AbstractActorWithTimers {
     private void keepAndConfirm() {
         while (early.containsKey(lastId + 1)
                 && BYTES_OF_ALL.get() < Runtime.getRuntime().maxMemory() / HEAP_DIVISOR) {
-            Piece next = early.remove(++lastId);
+            Piece next = Objects.requireNonNull(early.remove(++lastId));
             List<Long> numbers = next.request().routed().orElseThrow().numbers();
             copies.add(
                     next,

@@ -149,7 +149,9 @@ public final class MessageRouting {
         review(stream, StreamLoad.Hindrance.IDLE, StreamLoad.UNKNOWN, now);
         if (stream.source.open > 0) { // the search takes as long as the backlog is
             backlog.failWaiting(
-                    it -> it.source == stream.source, new RequestOutcome.Cancelled(ongoing.deployment, false), now);
+                    it -> it.source.equals(stream.source),
+                    new RequestOutcome.Cancelled(ongoing.deployment, false),
+                    now);
             dispatcher.slotFreed(now);
         }
     }
@@ -197,7 +199,7 @@ public final class MessageRouting {
                 && ongoing.replicas().replicas().stream().anyMatch(it -> !it.isHere());
     }
 
-    /** @param wakeSender runs under the handle's lock when copies must be dropped */
+    /** Begins to track what another node must hold. {@code wakeSender} runs under the handle's lock when copies must be dropped. */
     public SpareCopies beginSpareCopies(Runnable wakeSender, long now) {
         SpareCopies copies = new SpareCopies(ongoing, backlog, wakeSender, now);
         backlog.copies = copies;
