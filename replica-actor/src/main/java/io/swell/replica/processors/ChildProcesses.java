@@ -6,14 +6,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Measures the CPU use of the programs that this process has started, such as a worker's ffmpeg. One thread only. */
 public final class ChildProcesses {
     /** Finding them reads a file for each process of the machine. */
     private static final double INTERVAL_SECONDS = 3;
 
-    /** The nodes of the provider {@code processes} report their use themselves. */
-    private static final String NODE = "io.swell.node.providers.ProcessMain";
+    /**
+     * Marks the JVMs that Swell starts, whose use is not that of a replica here: a pool's nodes, and the maker of their cache. It is their
+     * first argument, since Java cuts a long command line.
+     */
+    private static final String OWN_JVM = "swell-options-";
 
     /** Linux has it on all common architectures (USER_HZ). */
     private static final double TICKS_PER_SECOND = 100;
@@ -21,6 +26,7 @@ public final class ChildProcesses {
     private double totalSeconds = Double.NaN;
     private double passedSeconds;
     private double cpu;
+    private Set<Long> ownJvms = Set.of();
 
     /**
      * The processors that they have used in the last seconds.
@@ -35,21 +41,30 @@ public final class ChildProcesses {
             cpu = 0;
         } else if (passedSeconds >= INTERVAL_SECONDS) {
             double before = totalSeconds;
+            Set<Long> ownBefore = ownJvms;
             totalSeconds = ofRunning() + ofEnded();
-            cpu = Double.isNaN(before) ? 0 : Math.max(0, totalSeconds - before) / passedSeconds;
+            if (ownJvms.containsAll(ownBefore)) { // otherwise the total has just got the whole life of one
+                cpu = Double.isNaN(before) ? 0 : Math.max(0, totalSeconds - before) / passedSeconds;
+            }
             passedSeconds = 0;
         }
         return cpu;
     }
 
-    private static double ofRunning() {
-        return ProcessHandle.current()
-                .descendants()
-                .map(ProcessHandle::info)
-                .filter(child -> !child.commandLine().orElse("").contains(NODE))
-                .mapToDouble(
-                        child -> child.totalCpuDuration().orElse(Duration.ZERO).toNanos() / 1e9)
-                .sum();
+    private double ofRunning() {
+        ownJvms = new HashSet<>();
+        double seconds = 0;
+        for (ProcessHandle child : ProcessHandle.current().descendants().toList()) {
+            ProcessHandle.Info info = child.info();
+            // Parents come before their children.
+            if (info.commandLine().orElse("").contains(OWN_JVM)
+                    || child.parent().filter(it -> ownJvms.contains(it.pid())).isPresent()) {
+                ownJvms.add(child.pid());
+            } else {
+                seconds += info.totalCpuDuration().orElse(Duration.ZERO).toNanos() / 1e9;
+            }
+        }
+        return seconds;
     }
 
     /** The fields cutime and cstime of proc_pid_stat(5); 0 on other systems. */

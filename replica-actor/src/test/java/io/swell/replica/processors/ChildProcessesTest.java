@@ -23,4 +23,22 @@ class ChildProcessesTest {
         assertThat(children.read(4, true)).isGreaterThan(0.025);
         assertThat(children.read(4, false)).as("no replica works").isZero();
     }
+
+    @Test
+    void aJvmOfSwellsCountsNeitherWhileItRunsNorAtItsEnd() throws Exception {
+        assertThat(children.read(4, true)).isZero();
+        Process node = new ProcessBuilder(
+                        "sh",
+                        "-c",
+                        "(ulimit -c 0; ulimit -t 1; while :; do :; done); echo; read end",
+                        "@/tmp/swell-options-1")
+                .start();
+        assertThat(node.getInputStream().read()).isPositive();
+        assertThat(children.read(4, true)).isLessThan(0.025);
+
+        node.getOutputStream().close();
+        node.waitFor();
+
+        assertThat(children.read(4, true)).isLessThan(0.025);
+    }
 }
