@@ -309,6 +309,8 @@
             <akka.actor.testkit.typed.filter-leeway>20s</akka.actor.testkit.typed.filter-leeway>
             <akka.actor.testkit.typed.system-shutdown-default>30s</akka.actor.testkit.typed.system-shutdown-default>
           </systemPropertyVariables>
+          <!-- Otherwise each test with a pool of processes would make a cache in the user's home. -->
+          <environmentVariables><SWELL_START_CACHE>false</SWELL_START_CACHE></environmentVariables>
         </configuration>
       </plugin>
       <plugin>
@@ -325,6 +327,8 @@
             <tests.release>${tests.release}</tests.release>
             <tests.logs>${project.build.directory}/test-logs</tests.logs>
           </systemPropertyVariables>
+          <!-- Otherwise each test with a pool of processes would make a cache in the user's home. -->
+          <environmentVariables><SWELL_START_CACHE>false</SWELL_START_CACHE></environmentVariables>
         </configuration>
         <executions>
           <execution>

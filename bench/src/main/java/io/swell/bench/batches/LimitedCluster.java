@@ -91,6 +91,7 @@ final class LimitedCluster implements AutoCloseable {
         command.add(String.join(
                 "\n",
                 Platform.settings(batch.sloWait()),
+                "swell.node-pools.pool.processes.start-cache = false",
                 "swell.node-pools.pool.processes.main-class = " + JobNode.class.getName(),
                 "swell.cluster.state-folder = null",
                 "akka.remote.artery.canonical.port = " + BenchNode.freePort(),

@@ -29,11 +29,10 @@ final class ChildProcess {
         this.causeFile = causeFile;
     }
 
-    /** @param loader of the program's classes */
-    static ChildProcess start(ClassLoader loader, List<String> javaOptions, ProcessConfig config) throws IOException {
-        OptionsFile options = OptionsFile.write(JavaCommand.options(javaOptions));
+    static ChildProcess start(JavaCommand java, ProcessConfig config) throws IOException {
+        OptionsFile options = OptionsFile.write(java.options());
         Path causeFile = Path.of(System.getProperty("java.io.tmpdir"), "swell-node-" + UUID.randomUUID());
-        List<String> command = new ArrayList<>(JavaCommand.of(ProcessMain.class, loader, options));
+        List<String> command = new ArrayList<>(java.words(options, ProcessMain.class));
         command.addAll(List.of(causeFile.toString(), options.path().toString()));
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO().redirectInput(Redirect.PIPE);
         JavaCommand.OPTION_VARIABLES.forEach(builder.environment()::remove);

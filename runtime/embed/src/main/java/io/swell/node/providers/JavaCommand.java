@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The command that starts another JVM with the Java, options and classes of this one. */
-final class JavaCommand {
+/** The command that starts another JVM with the Java of this one. */
+record JavaCommand(List<String> options, List<String> classPath) {
 
     /** Variables whose options are among those of this JVM already. */
     static final List<String> OPTION_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
@@ -32,21 +32,25 @@ final class JavaCommand {
             "org.springframework.boot.loader.launch.PropertiesLauncher",
             "org.springframework.boot.loader.PropertiesLauncher");
 
-    private JavaCommand() {}
-
-    /** Those of this JVM, and then these, which override them. */
-    static List<String> options(List<String> further) {
-        return Stream.concat(
-                        inherited(ManagementFactory.getRuntimeMXBean().getInputArguments()).stream(), further.stream())
-                .toList();
+    /**
+     * With the options and classes of this JVM.
+     *
+     * @param loader of the program's classes
+     * @param further options, which override the others
+     */
+    static JavaCommand likeThisOne(ClassLoader loader, List<String> further) {
+        List<String> own = inherited(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        return new JavaCommand(Stream.concat(own.stream(), further.stream()).toList(), List.copyOf(classPath(loader)));
     }
 
-    /** @param loader of the program's classes */
-    static List<String> of(Class<?> main, ClassLoader loader, OptionsFile options) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.add(options.argument());
-        command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath(loader))));
+    /** Up to the main class. The file must have the options. */
+    List<String> words(OptionsFile file) {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        return List.of(java, file.argument(), "-cp", String.join(File.pathSeparator, classPath));
+    }
+
+    List<String> words(OptionsFile file, Class<?> main) {
+        List<String> command = new ArrayList<>(words(file));
         Optional<String> launcher = bootLauncher(main);
         launcher.ifPresent(name -> command.add("-Dloader.main=" + main.getName()));
         command.add(launcher.orElse(main.getName()));

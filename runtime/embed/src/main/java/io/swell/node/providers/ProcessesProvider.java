@@ -73,7 +73,8 @@ public final class ProcessesProvider implements NodeProvider {
             Optional<String> mainClass,
             List<String> arguments,
             Optional<List<String>> roles,
-            List<String> javaOptions) {}
+            List<String> javaOptions,
+            boolean hasStartCache) {}
 
     private record Crash(String cause, long listedUntilNanos) {}
 
@@ -93,6 +94,7 @@ public final class ProcessesProvider implements NodeProvider {
     private final Set<String> ended = new HashSet<>();
 
     private @Nullable ActorSystem<?> system;
+    private @Nullable StartCache cache;
     private ResourceAmounts resources;
     private int crashesInRow;
 
@@ -105,12 +107,16 @@ public final class ProcessesProvider implements NodeProvider {
                         section.optional("main-class", ValueType.TEXT),
                         section.read("arguments", ProviderSection.WORDS),
                         section.optional("roles", ROLES),
-                        section.read("java-options", ProviderSection.WORDS)));
+                        section.read("java-options", ProviderSection.WORDS),
+                        section.read("start-cache", ValueType.TRUTH)));
     }
 
     @Override
     public synchronized void attach(ActorSystem<?> system) {
         this.system = system;
+        if (settings.hasStartCache() && cache == null) {
+            cache = new StartCache(CacheFolder.usual(), plainCommand());
+        }
         ProcessesProvider former = LastingNode.get(system)
                 .keep(Latest.class, () -> new Latest(new ConcurrentHashMap<>()))
                 .providers()
@@ -121,6 +127,12 @@ public final class ProcessesProvider implements NodeProvider {
         // After this node has left: until then its handles may wait for answers from these processes.
         CoordinatedShutdown.get(system)
                 .addTask(CoordinatedShutdown.PhaseClusterShutdown(), "swell-pool-" + pool.name(), this::leave);
+    }
+
+    private JavaCommand plainCommand() {
+        ClassLoader loader =
+                ((ExtendedActorSystem) system().classicSystem()).dynamicAccess().classLoader();
+        return JavaCommand.likeThisOne(loader, settings.javaOptions());
     }
 
     /** A JVM without the application must not have its roles: it could be given a singleton that it never starts. */
@@ -163,12 +175,24 @@ public final class ProcessesProvider implements NodeProvider {
             }
         }
         crashes.forEach((id, crash) -> nodes.add(new Node(id, State.STARTING, crash.cause())));
+        if (cache != null && isAtRest(nodes)) {
+            cache.prepare();
+        }
         return new NodeListing(
                         (int) nodes.stream()
                                 .filter(node -> node.state() != State.ENDING)
                                 .count(),
                         nodes)
                 .withExits(List.copyOf(exits));
+    }
+
+    /** Whether the load needs no further node, and the pool has room for one. The cache's maker then takes that node's place. */
+    private boolean isAtRest(List<Node> nodes) {
+        return nodes.size() >= pool.minNodes()
+                && nodes.size() <= Math.max(pool.minNodes(), pool.spare().orElse(0))
+                && nodes.size() < pool.maxNodes()
+                && nodes.stream().allMatch(node -> node.state() == State.RUNNING)
+                && CoordinatedShutdown.get(system()).getShutdownReason().isEmpty();
     }
 
     private void noteChanges(Set<String> members) {
@@ -213,13 +237,16 @@ public final class ProcessesProvider implements NodeProvider {
             throw new IOException(pool.providerPath() + ".main-class must name a class whose main method starts a node,"
                     + " since this program registers the handlers of " + new TreeSet<>(registered) + " in code");
         }
-        ClassLoader loader =
-                ((ExtendedActorSystem) system().classicSystem()).dynamicAccess().classLoader();
-
+        int present = list().ordered();
+        if (present >= count) {
+            return;
+        }
+        stopCache();
+        JavaCommand java = cache == null ? plainCommand() : cache.command();
         Config parent = system().settings().config();
         String secret =
                 LoneAccess.isClosed(parent) ? NodeSecret.of(system()).shared().text() : "";
-        for (int ordered = list().ordered(); ordered < count; ordered++) {
+        for (int ordered = present; ordered < count; ordered++) {
             String id = pool.name() + "-" + UUID.randomUUID().toString().substring(0, 8);
             Config own = ProcessConfig.differences(
                     parent, new ProcessConfig.Identity(pool.name(), id, roles(parent)), resources, seeds());
@@ -230,7 +257,7 @@ public final class ProcessesProvider implements NodeProvider {
                     ProcessConfig.merge(parent, own),
                     own,
                     secret);
-            children.put(id, ChildProcess.start(loader, settings.javaOptions(), config));
+            children.put(id, ChildProcess.start(java, config));
         }
     }
 
@@ -271,8 +298,15 @@ public final class ProcessesProvider implements NodeProvider {
 
     @Override
     public synchronized void close() {
+        stopCache();
         if (!isReplaced()) {
             children.values().forEach(ChildProcess::abandon);
+        }
+    }
+
+    private void stopCache() {
+        if (cache != null) {
+            cache.stop();
         }
     }
 

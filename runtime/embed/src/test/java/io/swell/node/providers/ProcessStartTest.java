@@ -123,7 +123,8 @@ class ProcessStartTest {
         OptionsFile options = OptionsFile.write(
                 List.of("-XX:TieredStopAtLevel=1", "-Dfirst=before", "@" + own, "-Dsecond=after", "-Dodd=" + odd));
         try {
-            List<String> command = JavaCommand.of(Printer.class, Printer.class.getClassLoader(), options);
+            List<String> command = JavaCommand.likeThisOne(Printer.class.getClassLoader(), List.of())
+                    .words(options, Printer.class);
             Process jvm =
                     new ProcessBuilder(command).redirectError(Redirect.INHERIT).start();
 
