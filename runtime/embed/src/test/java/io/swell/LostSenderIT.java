@@ -71,7 +71,8 @@ class LostSenderIT {
         ActorRef<Job> router =
                 swell.system().systemActorOf(swell.router("jobs", Job.class, byKey), "jobs", Props.empty());
         IntStream.range(0, JOBS)
-                .mapToObj(number -> new Job(number, number % KEYS, swell.system().ignoreRef()))
+                .mapToObj(
+                        number -> new Job(number, number % KEYS, swell.system().ignoreRef()))
                 .forEach(router::tell);
         var _ = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
     }
