@@ -199,7 +199,10 @@ final class CopySender {
         return Behaviors.same();
     }
 
-    /** Nobody would read the reply to an actor of a lost node. A classic sender is no sign of a reply, unless it is that of an ask. */
+    /**
+     * Whether a message should get a copy. One whose reply would go to this node gets none, since its reader is lost with the node. A classic
+     * sender counts as such a reader only if it is an ask.
+     */
     private boolean isWanted(RoutedMessage message) {
         return !(message.sender() instanceof akka.actor.ActorRef sender
                         && sender.path().parent().name().equals("temp"))

@@ -5,8 +5,8 @@ import io.swell.controller.load.slots.CallUse;
 import io.swell.controller.load.slots.NodeRoom;
 
 /**
- * The rule of the policy {@code adaptive} for senders that wait for their answers. They keep as many messages open as they may, so their rate is
- * whatever the actors manage, and only a lower bound of their demand. If such a queue stands at full CPUs, further nodes are tried.
+ * The rule of the policy {@code adaptive} for senders that wait for their answers. Such a sender sends a message for each answer, so its rate
+ * equals the actors' throughput, and hides how much more it would send. If its messages wait at full CPUs, this rule tries further nodes.
  *
  * <pre>
  * stands   for 10 s the CPUs are full, messages wait, and their number changes less than random arrivals would change it

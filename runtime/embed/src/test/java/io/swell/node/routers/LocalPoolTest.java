@@ -389,7 +389,7 @@ class LocalPoolTest {
         }
     }
 
-    /** Notes who has begun which entry, and the entries that have begun before the one before them had ended. */
+    /** Records which actor runs each entry, and which entries begin while their account's previous entry still runs. */
     private static final class Ledger {
         static final int ACCOUNTS = 12;
         static final List<Entry> ENTRIES = IntStream.range(0, 360)
