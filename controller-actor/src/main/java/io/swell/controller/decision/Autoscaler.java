@@ -212,7 +212,7 @@ public final class Autoscaler {
         }
     }
 
-    /** The deployments that were added, or got another configuration or manual order, since the last call. */
+    /** The deployments that were added, or got another configuration, manual order or share of CPU for a batch, since the last call. */
     public Set<DeploymentId> takeReconfigured() {
         if (reconfigured.isEmpty()) {
             return Set.of();
@@ -363,6 +363,10 @@ public final class Autoscaler {
     /** With idle actors, the need and the limits of a deployment may change while its target stays. */
     private void noteActors(Scaled scaled) {
         DeploymentScaler scaler = scaled.state;
+        if (scaled.shareForBatch != scaler.outlook().shareForBatch()) {
+            scaled.shareForBatch = scaler.outlook().shareForBatch();
+            reconfigured.add(scaler.id());
+        }
         if (scaled.idleTerms == null
                 && scaler.account().calls().states().counts().all() == 0) {
             return;

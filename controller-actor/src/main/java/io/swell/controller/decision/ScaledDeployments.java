@@ -63,6 +63,7 @@ final class ScaledDeployments {
         int needed;
 
         int mostBusyActors;
+        double shareForBatch;
 
         @Nullable
         IdleTerms idleTerms;

@@ -119,6 +119,7 @@ final class CpuReservations {
         DeploymentConfig config;
 
         boolean shares;
+        double forBatch;
 
         Use(DeploymentLoad load, UsualTime usual, long nowMicros) {
             crowding = new Crowding(usual);
@@ -162,7 +163,7 @@ final class CpuReservations {
         this.observedMicros = nowMicros;
     }
 
-    /** To be called before replicas are placed. It works every few seconds, and in between for a new configuration or override. */
+    /** To be called before replicas are placed. It works every few seconds, and in between for a new configuration, override or batch. */
     void update(List<DeploymentConfig> reconfigured, long nowMicros) {
         long passedMicros = nowMicros - observedMicros;
         if (passedMicros < INTERVAL_MICROS && reconfigured.isEmpty()) {
@@ -283,7 +284,7 @@ final class CpuReservations {
 
     @SuppressWarnings("ReferenceEquality") // each change brings another object
     private boolean hasChanged(DeploymentConfig config, Use use) {
-        return use.config != config || use.shares != shares(config, use);
+        return use.config != config || use.shares != shares(config, use) || use.forBatch != forBatch(config);
     }
 
     /** Whether it reserves the least, and nothing has happened that could change that. */
@@ -423,6 +424,7 @@ final class CpuReservations {
     private Reservation reservation(DeploymentConfig config, Use use, double presentDemand, int replicas) {
         use.config = config;
         use.shares = shares(config, use);
+        use.forBatch = forBatch(config);
         if (!use.shares || (replicas > 1 && use.crowding.harms())) {
             return Reservation.FULL;
         }
@@ -450,10 +452,14 @@ final class CpuReservations {
             use.step = stride * Math.rint(wanted / stride);
         }
         int least = expectsLoad ? replicas : config.autoscaling().minReplicas();
-        double forBatch = autoscaler.of(config.id()).outlook().shareForBatch();
+        double forBatch = use.forBatch;
         use.restsAtStep = use.step == leastStep && forBatch == 0 ? idleStep : Double.NaN;
         double share = forBatch > 0 ? forBatch : Math.pow(2, use.step / STEPS);
         return new Reservation(true, share, waits && forBatch == 0, least > 1 ? least : 0);
+    }
+
+    private double forBatch(DeploymentConfig config) {
+        return autoscaler.of(config.id()).outlook().shareForBatch();
     }
 
     /** Replicas that are kept for the next burst are of no use without their nodes. */

@@ -32,6 +32,7 @@ class BatchNodesTest {
     private final List<Job> jobs = new ArrayList<>();
     private final Map<Long, String> reasons = new TreeMap<>();
     private String goal = "500ms";
+    private int minReplicas = 1;
     private Duration replicaStart = Duration.ofMillis(100);
     private Backend database = Backend.UNLIMITED;
 
@@ -46,12 +47,12 @@ class BatchNodesTest {
     }
 
     private PoolSimulation.Result play(boolean hasActors) {
-        SwellSettings settings = SwellSettings.fromConfig(
-                ConfigFactory.parseString("""
-                        swell.deployments.jobs.autoscaling.slo.wait = %s
+        SwellSettings settings = SwellSettings.fromConfig(ConfigFactory.parseString("""
+                        swell.deployments.jobs.autoscaling { slo.wait = %s, min-replicas = %d }
                         swell.node-pools.pool { resources.cpu = 1, max-nodes = 3, start-time = 20s }
                         swell.handle.request-timeout = 30m
-                        """.formatted(goal)).withFallback(ConfigFactory.defaultReference()));
+                        """.formatted(goal, minReplicas))
+                .withFallback(ConfigFactory.defaultReference()));
         jobs.sort(Comparator.comparingDouble(Job::at));
         Trace.Builder builder = new Trace.Builder();
         jobs.forEach(job -> builder.add(job.at(), job.cpu() + job.waits()));
@@ -88,6 +89,20 @@ class BatchNodesTest {
             assertThat(node.ordered() - at).isLessThan(8);
             assertThat(node.ended() - end(result)).isBetween(KEEP_EMPTY - 5, KEEP_EMPTY + 15);
         });
+    }
+
+    /** The target then stays as it is. */
+    @ParameterizedTest
+    @ValueSource(ints = {200, 201, 202, 203, 204})
+    void aBatchThatFindsEnoughIdleActorsGetsItsNodesAsSoon(int at) {
+        minReplicas = 10;
+        steady(0, at, 0.2, 0.3);
+        batch(at, 600, 0.3, 0);
+
+        assertThat(play(true).nodes())
+                .filteredOn(node -> node.ordered() >= at)
+                .isNotEmpty()
+                .allSatisfy(node -> assertThat(node.ordered() - at).isLessThan(2.5));
     }
 
     /** In a cold JVM with a small CPU limit, any actor takes longer to start than a message may wait. */
