@@ -81,7 +81,6 @@ public final class ClusterFormation extends ExtensionId<ClusterFormation.Started
 
     @Override
     public Started createExtension(ActorSystem<?> system) {
-
         if (!system.classicSystem().settings().HasCluster()) {
             return new Started(null); // Swell refuses such a system in one line
         }
@@ -91,6 +90,7 @@ public final class ClusterFormation extends ExtensionId<ClusterFormation.Started
                     MembershipSettings.of(system.settings().config());
             if (settings.isSwells()) {
                 MovedHosts.watch(system);
+                PromptGossip.start(system);
                 ShutdownDeadline.register(system);
                 Joining.giveUpIfQuarantined(system); // the quarantine may come before the program starts Swell
             }
