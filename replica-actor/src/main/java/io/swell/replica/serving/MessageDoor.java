@@ -10,6 +10,8 @@ import io.swell.shared.protocol.ReplicaCommand.Routed;
 import io.swell.shared.transport.EarlyMessages;
 import io.swell.shared.transport.MessageArrivals;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +24,11 @@ final class MessageDoor {
         LINGERING_IS_OVER
     }
 
-    /** Since the drain's begin, or its latest refusal. A router repeats a message within {@code refusal-backoff-max}. */
-    private static final Duration LINGERING = Duration.ofSeconds(2);
+    /** Since the drain of an idle replica has begun. Routers hear of that at the same time. */
+    private static final Duration WHEN_IDLE = Duration.ofMillis(500);
+
+    /** Since the latest message that came or went back. A router repeats a refused one within {@code refusal-backoff-max}. */
+    private static final Duration AFTER_MESSAGE = Duration.ofSeconds(2);
 
     private final MessageArrivals<ActorRef<HandleCommand>> arrivals = new MessageArrivals<>();
     private final EarlyMessages<ActorRef<HandleCommand>, Execute> early = new EarlyMessages<>(arrivals);
@@ -33,6 +38,7 @@ final class MessageDoor {
 
     private boolean isDraining;
     private boolean lingers;
+    private long latestNanos = System.nanoTime() - AFTER_MESSAGE.toNanos();
 
     MessageDoor(TimerScheduler<ReplicaCommand> timers, Answers answers, boolean expectsMessages) {
         this.timers = timers;
@@ -46,6 +52,7 @@ final class MessageDoor {
         if (routed == null) {
             return false;
         }
+        latestNanos = System.nanoTime();
         boolean isTooLate = isDraining && !routed.forced();
         if (!isTooLate && arrivals.isInOrder(execute.replyTo(), execute.requestId(), routed.after())) {
             return false;
@@ -90,6 +97,7 @@ final class MessageDoor {
     void giveBack(Execute execute, int kept, boolean isEnding) {
         arrivals.givenBack(execute.replyTo(), execute.requestId(), kept > 0);
         answers.giveBack(execute, isDraining || isEnding, kept);
+        latestNanos = System.nanoTime();
         if (isDraining && !isEnding) {
             linger();
         }
@@ -114,7 +122,8 @@ final class MessageDoor {
 
     private void linger() {
         lingers = true;
-        timers.startSingleTimer(Signal.LINGERING_IS_OVER, LINGERING);
+        Duration left = AFTER_MESSAGE.minusNanos(System.nanoTime() - latestNanos);
+        timers.startSingleTimer(Signal.LINGERING_IS_OVER, Collections.max(List.of(WHEN_IDLE, left)));
     }
 
     boolean lingers() {
