@@ -42,7 +42,8 @@ public final class TestSystems {
             "",
             true,
             false,
-            Duration.ofSeconds(60));
+            Duration.ofSeconds(60),
+            false);
 
     private TestSystems() {}
 

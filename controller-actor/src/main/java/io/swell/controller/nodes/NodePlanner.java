@@ -325,6 +325,11 @@ public final class NodePlanner implements NodeSupply {
         isEnding = true;
     }
 
+    /** Whether a node is expected to join in time. */
+    public boolean expectsNode() {
+        return pools.values().stream().anyMatch(pool -> pool.machines.coming() > 0);
+    }
+
     public boolean hasPools() {
         return !pools.isEmpty();
     }

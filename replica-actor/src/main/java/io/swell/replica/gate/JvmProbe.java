@@ -20,7 +20,7 @@ public final class JvmProbe implements NodeProbe {
     private final long maxHeapBytes = Runtime.getRuntime().maxMemory();
 
     /** Java has rounded a container's limit up. */
-    private final int cores = Runtime.getRuntime().availableProcessors();
+    private volatile int cores = Runtime.getRuntime().availableProcessors();
 
     private volatile Heap known = new Heap(-1, new Collected(0, false), 0);
 
@@ -47,6 +47,11 @@ public final class JvmProbe implements NodeProbe {
     @Override
     public int cores() {
         return cores;
+    }
+
+    /** Asking Java for each job would cost a system call. */
+    public void setCores(int present) {
+        cores = present;
     }
 
     @Override

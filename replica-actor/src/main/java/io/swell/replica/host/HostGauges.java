@@ -28,6 +28,7 @@ import io.swell.shared.protocol.hosts.GateState;
 import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.report.FirstTurnsMeasured;
+import io.swell.shared.report.NodeIsStarting;
 import io.swell.shared.threads.DefaultThreads;
 import java.time.Duration;
 import java.util.HashMap;
@@ -51,7 +52,8 @@ final class HostGauges {
     private enum Tick implements Message {
         READ_METRICS,
         CHECK_USE,
-        CHECK_WARMTH
+        CHECK_WARMTH,
+        NODE_IS_STARTING
     }
 
     private static final Duration FIRST_TURNS = Duration.ofMillis(150);
@@ -70,6 +72,7 @@ final class HostGauges {
     private final ActiveDeployments active = new ActiveDeployments();
     private Optional<HostProcessors> processors = Optional.empty();
     private Optional<HostMemory> memory = Optional.empty();
+    private Optional<JvmProbe> probe = Optional.empty();
     private Optional<JobGate.Node> node = Optional.empty();
     private final Map<DeploymentId, JobGate> gates = new HashMap<>();
     private boolean isHurried;
@@ -98,12 +101,18 @@ final class HostGauges {
     /** From now on heap and CPU use are measured too. */
     void measure(ProcessGauge process) {
         Optional<HeapGauge> heap = HeapGauge.ofThisJvm();
-        JobGate.Node shared = new JobGate.Node(new JvmProbe(context.getSystem(), heap), settings.processorGuard());
+        probe = Optional.of(new JvmProbe(context.getSystem(), heap));
+        JobGate.Node shared = new JobGate.Node(probe.get(), settings.processorGuard());
         node = Optional.of(shared);
         memory = heap.map(gauge -> new HostMemory(context, gauge, dispatchers, shared));
         ServiceThreads services = ServiceThreads.get(context.getSystem());
         processors = Optional.of(new HostProcessors(process, active::used, dispatchers, services, settings));
         timers.startTimerWithFixedDelay(Tick.CHECK_USE, HostProcessors.INTERVAL);
+        context.getSystem()
+                .eventStream()
+                .tell(new EventStream.Subscribe<>(
+                        NodeIsStarting.class,
+                        context.messageAdapter(NodeIsStarting.class, _ -> Tick.NODE_IS_STARTING)));
     }
 
     /** The controller adds many actors only once it knows whether they compute, so their first turns are measured ahead of time. */
@@ -199,6 +208,8 @@ final class HostGauges {
         } else if (message instanceof HostMemory.Measured measured) {
             memory.orElseThrow().take(measured);
             reports.changed();
+        } else if (message == Tick.NODE_IS_STARTING) {
+            processors.orElseThrow().makeRoomForAdmission();
         } else if (message == Tick.CHECK_WARMTH) {
             checkWarmth(reports);
         } else if (message == Tick.READ_METRICS && link.controller().isPresent()) {
@@ -214,6 +225,9 @@ final class HostGauges {
                 .withCollectedHeap(memory.map(HostMemory::fill).orElse(0.0))
                 .withPauses(PauseWatch.share(), PauseWatch.longestMillis())
                 .withMemory(ProcessGauge.MEMORY_MIB);
+        int cores = (int) Math.ceil(use.processors());
+        probe.orElseThrow().setCores(cores);
+        reports.offer(settings.resourcesWith(cores));
         Map<DeploymentId, JobGate> gatesInUse = gatesOf(hosted.keySet());
         use = withThreads(withGates(use, gatesInUse), hosted);
         context.getSystem().eventStream().tell(new EventStream.Publish<>(use)); // for a recording

@@ -77,8 +77,7 @@ final class HostProcessors {
     private final ServiceThreads services;
     private final Consumer<DeploymentId> inUse;
     private final UserDispatchers dispatchers;
-    /** Processors that the host offers to replicas, which may be more than it has. */
-    private final double offeredCpu;
+    private final ReplicaHostSettings settings;
 
     private final Set<DeploymentId> logged = new HashSet<>();
 
@@ -99,7 +98,7 @@ final class HostProcessors {
         this.dispatchers = dispatchers;
         this.services = services;
         this.guard = new ProcessorGuard(settings.processorGuard());
-        this.offeredCpu = settings.resources().amounts().getOrDefault("cpu", 0.0);
+        this.settings = settings;
     }
 
     /** Measures these replicas, sets their limits, and returns their use. The rest goes to {@code application}. */
@@ -127,6 +126,10 @@ final class HostProcessors {
         load.observe(readings(hosted, tenants), Math.max(0, rest), whole.processors());
         return withActors(withPoolWaits(use, replicas), replicas)
                 .plusCpu(children.read(seconds, !use.deployments().isEmpty()));
+    }
+
+    void makeRoomForAdmission() {
+        guard.makeRoomForAdmission();
     }
 
     void forget(DeploymentId removed) {
@@ -242,6 +245,10 @@ final class HostProcessors {
                 whole.cpu(),
                 uses.values().stream().mapToDouble(Use::cpu).sum(),
                 uses.values().stream().mapToDouble(use -> use.borrowedCpu).sum());
+        // A host may offer more than it has.
+        double offeredCpu = settings.resourcesWith((int) Math.ceil(whole.processors()))
+                .amounts()
+                .getOrDefault("cpu", 0.0);
         List<Tenant> tenants = new ArrayList<>();
         replicas.forEach((deployment, entries) -> {
             Use use = Objects.requireNonNull(uses.get(deployment));
@@ -270,7 +277,7 @@ final class HostProcessors {
             entries.forEach(entry -> entry.gauge().allow(Integer.MAX_VALUE));
             return;
         }
-        if (logged.add(deployment)) {
+        if (!guard.makesRoom() && logged.add(deployment)) {
             LOG.warn(
                     "CPU is saturated; limiting concurrent requests on this node. Raise the deployment's resources.cpu, or add nodes. Logged once; swell.replica-host.processor-guard turns this off. deployment={} atOnce={}",
                     deployment,

@@ -3,6 +3,7 @@ package io.swell.replica.host;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.swell.shared.config.ReplicaHostSettings;
+import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
@@ -49,6 +50,7 @@ final class HostReports {
     /** Of the first report with these handlers. */
     private long handlersSequence;
 
+    private ResourceAmounts resources;
     private boolean isSendDue;
     private Term introduced = Term.NONE;
 
@@ -63,6 +65,7 @@ final class HostReports {
             ActorRef<HostCommand> host) {
         this.process = process;
         this.settings = settings;
+        this.resources = settings.resources();
         this.inventory = inventory;
         this.departure = departure;
         this.node = node;
@@ -103,6 +106,13 @@ final class HostReports {
             handlers = registered;
             changed();
             handlersSequence = unheard.sequence();
+        }
+    }
+
+    void offer(ResourceAmounts present) {
+        if (!present.equals(resources)) {
+            resources = present;
+            changed();
         }
     }
 
@@ -158,7 +168,7 @@ final class HostReports {
                 unheard.send(),
                 0,
                 1,
-                settings.resources().amounts(),
+                resources.amounts(),
                 departure.hasBegun(),
                 everything ? inventory.toReport() : inventory.toReport(changed),
                 inventory.absent(changed),

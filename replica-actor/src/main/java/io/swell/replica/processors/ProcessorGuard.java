@@ -18,7 +18,10 @@ import java.util.OptionalInt;
  * mostly wait for something else thus keep their slots.
  *
  * <p>A deployment that bursts is limited much sooner, if it delays neighbours that stay within their usual use. It then gets the processors
- * that they leave, and its further requests wait at their callers or go to other nodes. Pure; one thread only.
+ * that they leave, and its further requests wait at their callers or go to other nodes.
+ *
+ * <p>While a busy process admits a node, one thread per processor may compute. The admission runs cold code on one thread at a time, which
+ * gets only its share beside the others. Pure; one thread only.
  */
 public final class ProcessorGuard {
 
@@ -39,6 +42,12 @@ public final class ProcessorGuard {
 
     /** Share of the processors by which a deployment that bursts exceeds its usual use. */
     private static final double BURST = 0.25;
+
+    /** For so many readings after a node was last expected, its first replicas start. */
+    private static final int ADMISSION_READINGS = 5;
+
+    /** A thread that computes job after job is runnable for all but this share of the time. */
+    private static final double BETWEEN_JOBS = 0.3;
 
     private static final double WEIGHT = HostUse.READING_WEIGHT;
 
@@ -100,11 +109,22 @@ public final class ProcessorGuard {
     private Map<DeploymentId, Followed> followed = Map.of();
     private final Map<DeploymentId, Double> usual = new HashMap<>();
     private int readings;
+    private int admissionReadings;
     private double cpu;
 
     /** @param mayLimit false to measure only */
     public ProcessorGuard(boolean mayLimit) {
         this.mayLimit = mayLimit;
+    }
+
+    /** To be called each second while a node is expected. */
+    public void makeRoomForAdmission() {
+        admissionReadings = ADMISSION_READINGS;
+    }
+
+    /** Whether the present limits are for an admission, and say nothing about the deployments. */
+    public boolean makesRoom() {
+        return admissionReadings > 0;
     }
 
     /** Whether a process has used nearly all its processors. */
@@ -119,11 +139,14 @@ public final class ProcessorGuard {
                 tenants.stream().mapToDouble(each -> each.threads().waiting()).sum();
         long contenders =
                 tenants.stream().filter(each -> each.threads().waiting() >= 0.5).count();
-        double aim = Math.max(whole, RUNNABLE * whole / (double) Math.max(1, contenders));
+        boolean admits = makesRoom() && isBusy(process);
+        double aim =
+                admits ? whole - BETWEEN_JOBS : Math.max(whole, RUNNABLE * whole / (double) Math.max(1, contenders));
         boolean computes =
                 tenants.stream().mapToDouble(each -> each.threads().cpu()).sum() >= COMPUTING * process.processors();
-        List<Tenant> culprits =
-                mayLimit && computes && waiting > CROWDED * whole ? culprits(tenants, aim, process) : List.of();
+        List<Tenant> culprits = mayLimit && computes && (admits || waiting > CROWDED * whole)
+                ? culprits(tenants, aim, process)
+                : List.of();
 
         Map<DeploymentId, Double> yielding = mayLimit && computes ? yielding(tenants, process) : Map.of();
         learnUsualUse(tenants);
@@ -147,6 +170,9 @@ public final class ProcessorGuard {
             next.put(tenant.deployment(), its);
         }
         followed = next;
+        if (admissionReadings > 0 && --admissionReadings == 0) {
+            followed.values().forEach(its -> its.limit = 0);
+        }
         cpu += WEIGHT * (process.cpu() - cpu);
         usedUp.observe(isBusy(process) || tenants.stream().anyMatch(each -> isStarved(each, process)));
         return new HostUse(

@@ -41,7 +41,8 @@ final class ReplicaHostPoolTest {
             "",
             true,
             false,
-            Duration.ofSeconds(60));
+            Duration.ofSeconds(60),
+            false);
 
     private final HostFixture fixture = new HostFixture(IN_POOL).introduced();
     private final TestProbe<HandleCommand> handle = fixture.kit.createTestProbe(HandleCommand.class);

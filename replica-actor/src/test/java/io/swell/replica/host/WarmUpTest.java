@@ -90,7 +90,8 @@ final class WarmUpTest {
                 "",
                 true,
                 false,
-                Duration.ofMillis(1));
+                Duration.ofMillis(1),
+                false);
         ReplicaId first = TestSystems.replica("a");
         ReplicaId second = TestSystems.replica("b");
         try (HostFixture fixture = new HostFixture(settings).introduced()) {

@@ -39,6 +39,28 @@ class ProcessorGuardTest {
     }
 
     @Test
+    void leavesOneComputingCallPerProcessorWhileABusyNodeAdmitsAnother() {
+        observe(1, 2, tenant(HEAVY, 6, 1, 1.9, 4.1));
+        assertThat(guard.limit(HEAVY)).isEmpty();
+
+        guard.makeRoomForAdmission();
+        observe(1, 2, tenant(HEAVY, 6, 1, 1.9, 4.1));
+        observe(3, 2, tenant(HEAVY, 2, 1, 1.5, 0.4));
+        assertThat(guard.limit(HEAVY)).hasValue(2);
+
+        observe(1, 2, tenant(HEAVY, 2, 1, 1.5, 0.4));
+        assertThat(guard.limit(HEAVY)).isEmpty();
+    }
+
+    @Test
+    void anAdmissionLimitsNothingWhileTheNodeHasCpuLeft() {
+        guard.makeRoomForAdmission();
+        observe(1, 1.2, tenant(HEAVY, 6, 1, 1.1, 2));
+
+        assertThat(guard.limit(HEAVY)).isEmpty();
+    }
+
+    @Test
     void protectsTheNodeAlsoFromADeploymentThatDeclaresAllOfIt() {
         observe(1, 2, tenant(HEAVY, 100, 1, 1.9, 98.1));
 

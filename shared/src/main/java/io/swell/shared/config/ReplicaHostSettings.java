@@ -6,6 +6,7 @@ import io.swell.shared.config.hocon.Require;
 import io.swell.shared.config.hocon.ValueType;
 import io.swell.shared.id.DeploymentId;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import java.util.function.Supplier;
  * @param processorGuard whether concurrency is limited while many threads wait for a processor
  * @param servesCallers whether calls enter the cluster through this process
  * @param maxWarmUp after which code counts as warm in any case; 0 if it does from the start
+ * @param followsCpuLimit whether it offers the processors that the JVM has at each time, as with {@code cpu = auto}
  */
 @InternalApi
 public record ReplicaHostSettings(
@@ -36,7 +38,8 @@ public record ReplicaHostSettings(
         String zone,
         boolean processorGuard,
         boolean servesCallers,
-        Duration maxWarmUp) {
+        Duration maxWarmUp,
+        boolean followsCpuLimit) {
 
     /** Share of the heap at which a node is full. The collector and the calls in progress need the rest. */
     public static final double FULL_HEAP = 0.8;
@@ -55,6 +58,9 @@ public record ReplicaHostSettings(
     private static final ValueType<String> NAME =
             new ValueType<>("must be text", "text", value -> value.atKey("it").getString("it"));
 
+    private static final ValueType<Boolean> IS_AUTO =
+            new ValueType<>("may be anything", false, ResourceAmounts::isAuto);
+
     public ReplicaHostSettings {
         new Require()
                 .timer("report-interval", reportInterval)
@@ -66,6 +72,13 @@ public record ReplicaHostSettings(
                 .that(nodeId.length() <= LONGEST_ID, "node-id", "must have at most 253 characters", nodeId)
                 .that(zone.length() <= LONGEST_ID, "zone", "must have at most 253 characters", zone)
                 .orThrow();
+    }
+
+    /** What it offers while the JVM has so many processors. A container's limit may change at any time. */
+    public ResourceAmounts resourcesWith(int processors) {
+        Map<String, Double> amounts = new HashMap<>(resources.amounts());
+        amounts.computeIfPresent("cpu", (_, given) -> followsCpuLimit ? processors : given);
+        return new ResourceAmounts(amounts);
     }
 
     /** What {@code memory = auto} offers of a heap, in bytes. */
@@ -82,8 +95,9 @@ public record ReplicaHostSettings(
             section.read(key, ValueType.TRUTH);
             dispatcher.require(!dispatcher.keys().contains(key), key, "must stand directly under swell.replica-host");
         }
+        ConfigSection resources = section.section("resources");
         return section.build(() -> new ReplicaHostSettings(
-                section.part(ResourceAmounts.read(section.section("resources"), AUTO), ResourceAmounts.NONE),
+                section.part(ResourceAmounts.read(resources, AUTO), ResourceAmounts.NONE),
                 section.duration("report-interval"),
                 section.text("dispatcher"),
                 section.duration("replacement-timeout"),
@@ -92,6 +106,7 @@ public record ReplicaHostSettings(
                 section.read("zone", NAME),
                 section.read("processor-guard", ValueType.TRUTH),
                 section.read("serves-callers", ValueType.TRUTH),
-                section.duration("max-warm-up")));
+                section.duration("max-warm-up"),
+                resources.optional("cpu", IS_AUTO).orElse(false)));
     }
 }

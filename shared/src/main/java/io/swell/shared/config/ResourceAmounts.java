@@ -78,7 +78,7 @@ public record ResourceAmounts(Map<String, Double> amounts) {
                 value -> isAuto(value) ? meaning.get() : plain.parse().apply(value));
     }
 
-    private static boolean isAuto(ConfigValue value) {
+    static boolean isAuto(ConfigValue value) {
         return "auto".equals(value.unwrapped());
     }
 }

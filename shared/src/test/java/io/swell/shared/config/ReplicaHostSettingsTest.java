@@ -29,7 +29,8 @@ final class ReplicaHostSettingsTest {
                         "",
                         true,
                         false,
-                        Duration.ofSeconds(60)));
+                        Duration.ofSeconds(60),
+                        true));
     }
 
     @ParameterizedTest
@@ -39,6 +40,15 @@ final class ReplicaHostSettingsTest {
 
         assertThat(Reading.problems(path + " = true"))
                 .containsExactly(path + " must stand directly under swell.replica-host, was: true");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"auto, 7", "2, 2"})
+    void onlyAutoFollowsTheCpuLimit(String cpu, double offered) {
+        ReplicaHostSettings host = Reading.settings("swell.replica-host.resources { memory = 2KiB, cpu = " + cpu + " }")
+                .replicaHost();
+
+        assertThat(host.resourcesWith(7).amounts()).isEqualTo(Map.of("cpu", offered, "memory", 2048.0));
     }
 
     @Test
@@ -61,7 +71,8 @@ final class ReplicaHostSettingsTest {
                         "",
                         false,
                         false,
-                        Duration.ofSeconds(60)));
+                        Duration.ofSeconds(60),
+                        false));
     }
 
     @ParameterizedTest(name = "{0} = {1} breaks: {2}")

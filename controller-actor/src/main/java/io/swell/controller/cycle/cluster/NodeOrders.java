@@ -3,6 +3,7 @@ package io.swell.controller.cycle.cluster;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
@@ -21,6 +22,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.Term;
+import io.swell.shared.report.NodeIsStarting;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,7 @@ public final class NodeOrders {
     private static final long SAVE_MICROS = 30_000_000;
 
     private static final long WARN_MICROS = 300_000_000;
+    private static final long ANNOUNCE_MICROS = 1_000_000;
 
     private final ActorSystem<?> system;
     private final ActorRef<ControllerCommand> controller;
@@ -48,6 +51,7 @@ public final class NodeOrders {
     private final Map<String, ActorRef<ProviderActor.Command>> providers = new HashMap<>();
     private final Map<String, Long> warnedMicros = new HashMap<>();
     private long savedMicros;
+    private long announceMicros = Long.MIN_VALUE;
     private boolean hasSent;
 
     public NodeOrders(
@@ -97,6 +101,12 @@ public final class NodeOrders {
         if (hasSent) {
             hasSent = false;
             scaler.planner().troubles().forEach((pool, troubles) -> warn(pool, troubles, nowMicros));
+        }
+        if (nowMicros >= announceMicros && scaler.planner().hasPools()) {
+            announceMicros = nowMicros + ANNOUNCE_MICROS;
+            if (scaler.planner().expectsNode()) {
+                system.eventStream().tell(new EventStream.Publish<>(new NodeIsStarting()));
+            }
         }
         if (nowMicros - savedMicros >= SAVE_MICROS) {
             savedMicros = nowMicros;

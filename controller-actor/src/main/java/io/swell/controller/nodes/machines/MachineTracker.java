@@ -331,7 +331,7 @@ public final class MachineTracker {
     }
 
     /** Nodes that are expected to join in time. */
-    int coming() {
+    public int coming() {
         return orders.coming() + count(machine -> machine.isComing() && !machine.isDoubtful());
     }
 
