@@ -32,7 +32,8 @@ public final class Pool {
     /** A listing that is slow or throttled for less than this, or than a node's start, is no reason to buy from a dearer pool. */
     private static final long LISTING_PATIENCE_MICROS = Times.MINUTE;
 
-    /** What a start takes beside its JVM's: the platform launches a process or pod, which then finds the cluster, joins and reports. */
+    /** What a start takes beside its JVM's: the platform launches a pod, which then finds the cluster, joins and reports. A local
+     * process makes up for that by its AOT cache. */
     private static final long LAUNCH_MICROS = 10 * Times.SECOND;
 
     /** Providers whose nodes are usually machines of a cloud. A JVM's start says little about theirs. */
@@ -132,7 +133,8 @@ public final class Pool {
     private void assumeStartTime() {
         long longest = Times.micros(config.startTime());
         boolean guesses = config.guessesStartTime() && !BOOT_MACHINES.contains(config.provider());
-        long likely = guesses && jvmStartMicros.isPresent() ? jvmStartMicros.getAsLong() + LAUNCH_MICROS : longest;
+        long launch = config.provider().equals("processes") ? 0 : LAUNCH_MICROS;
+        long likely = guesses && jvmStartMicros.isPresent() ? jvmStartMicros.getAsLong() + launch : longest;
         startTimes.assume(Math.min(likely, longest), longest);
     }
 
