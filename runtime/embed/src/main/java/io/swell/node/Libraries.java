@@ -10,6 +10,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.swell.node.checks.LibraryVersions;
 import io.swell.node.checks.ScalaBuilds;
+import io.swell.node.providers.PreparedStart;
 import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.jackson.JacksonParts;
@@ -44,6 +45,7 @@ public final class Libraries {
      * @throws IllegalStateException if that fails; names the versions there are and those that Swell needs
      */
     public static void requireWorking(ActorSystem<?> system) {
+        PreparedStart.requireCurrent();
         ScalaBuilds.requireOne();
         LibraryVersions.require(system.settings().config());
         require(system, () -> {

@@ -110,6 +110,11 @@ final class JarsFirst {
         return Stream.concat(jars.stream(), folders.stream()).toList();
     }
 
+    /** With those that manifests name. */
+    Set<Path> allJars() {
+        return allJars;
+    }
+
     /** Differs if any jar does. It covers their content, since reproducible builds give each version of a jar the same time. */
     String fingerprint() throws IOException {
         StringBuilder all = new StringBuilder(jars.toString());

@@ -15,13 +15,16 @@ public record OptionsFile(Path path) {
 
     /** Writes a new file. An option that names an argument file stands for its content, since Java expands none within another. */
     public static OptionsFile write(List<String> options) throws IOException {
+        return write(options, Files.createTempFile("swell-options-", "")); // with the rights 600
+    }
+
+    static OptionsFile write(List<String> options, Path path) throws IOException {
         Charset launchers = Charset.forName(System.getProperty("native.encoding"));
         List<String> lines = new ArrayList<>();
         for (String option : options) {
             lines.add(
                     option.startsWith("@") ? Files.readString(Path.of(option.substring(1)), launchers) : quote(option));
         }
-        Path path = Files.createTempFile("swell-options-", ""); // with the rights 600
         Files.write(path, String.join("\n", lines).getBytes(launchers));
         return new OptionsFile(path);
     }

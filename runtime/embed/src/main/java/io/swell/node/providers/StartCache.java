@@ -5,50 +5,24 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Java's AOT cache for the JVMs of a pool, which saves two thirds of the CPU time of their start. A {@link Rehearsal} makes it in the background, once for
+ * Java's AOT cache for the JVMs of a pool, which saves two thirds of the CPU time of their start. A {@link CacheMaker} makes it in the background, once for
  * each Java, set of options and set of jars. Without it, a JVM starts as usual. Thread-safe.
  */
 final class StartCache {
 
     private static final Logger LOG = LoggerFactory.getLogger(StartCache.class);
-
-    /** Options that choose another cache, may change classes, or cannot be seen into. A refused cache is slower than none. */
-    private static final Pattern OBSTACLE = Pattern.compile(
-            "@|-javaagent|-agentlib|-agentpath|-Xrun|-Xbootclasspath|-Xshare|-XX:(AOT|Flags=|VMOptionsFile|\\+AutoCreateShared)"
-                    + "|--(patch-module|upgrade-module-path|limit-modules)|-Djava\\.system\\.class\\.loader");
-
-    /** Options on which a cache may depend. The others may name the program's files, commands or passwords. */
-    private static final Pattern SHAPING =
-            Pattern.compile("-Xmx.*|-XX:[+-]\\w+|-XX:\\w+=[\\d.]+\\w?|--(add|enable|illegal|sun)-.*");
-
-    /**
-     * With profiles of the optimizing compiler, a node would compile its whole start at once. Stored adapters are machine code, which
-     * another processor may not run.
-     */
-    private static final List<String> TRAINING = List.of(
-            "-XX:TieredStopAtLevel=1",
-            "-XX:-AlwaysPreTouch",
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-AOTAdapterCaching");
-
-    private static final Duration TIME_LIMIT = Duration.ofMinutes(10);
-    private static final Path NICE = Path.of("/usr/bin/nice");
 
     /** Closing any channel of a file releases the whole JVM's lock on it. */
     private static final ReentrantLock ONE_MAKER = new ReentrantLock();
@@ -67,10 +41,11 @@ final class StartCache {
     /** The command for the next JVM, which has the cache if there is one for the jars as they are now. */
     JavaCommand command() {
         try {
-            JarsFirst path = classPath();
-            Optional<Path> cache = CacheFolder.open(folder).find(key(path));
+            CacheMaker recipe = CacheMaker.of(plain);
+            Optional<Path> cache = CacheFolder.open(folder).find(key(recipe));
             isWanted = cache.isEmpty();
-            return cache.map(file -> using(file, plain.options(), path)).orElse(plain);
+            return cache.map(file -> using(file, plain.options(), recipe.path()))
+                    .orElse(plain);
         } catch (IOException e) {
             giveUp(e);
             return plain;
@@ -91,24 +66,10 @@ final class StartCache {
         }
     }
 
-    private JarsFirst classPath() throws IOException {
-        for (String option : plain.options()) {
-            var obstacle = OBSTACLE.matcher(option);
-            if (obstacle.lookingAt()) {
-                throw new IOException("they have the option " + obstacle.group());
-            }
-        }
-        return JarsFirst.of(plain.classPath());
-    }
-
-    private List<String> shaping() {
-        return plain.options().stream().filter(SHAPING.asMatchPredicate()).toList();
-    }
-
-    String key(JarsFirst path) throws IOException {
+    static String key(CacheMaker recipe) throws IOException {
         File java = Path.of(System.getProperty("java.home"), "lib", "modules").toFile();
-        String all =
-                List.of(Runtime.version(), java, java.length(), java.lastModified(), shaping()) + path.fingerprint();
+        String all = List.of(Runtime.version(), java, java.length(), java.lastModified(), recipe.shaping())
+                + recipe.path().fingerprint();
         return UUID.nameUUIDFromBytes(all.getBytes(UTF_8)).toString();
     }
 
@@ -117,7 +78,7 @@ final class StartCache {
         return new JavaCommand(
                 Stream.concat(
                                 options.stream().filter(option -> !option.startsWith("-XX:SharedArchiveFile")),
-                                Stream.of("-XX:AOTCache=" + cache))
+                                Stream.of(CacheMaker.OPTION + cache))
                         .toList(),
                 path.whole());
     }
@@ -146,19 +107,13 @@ final class StartCache {
     }
 
     private void make(CacheFolder caches) throws IOException, InterruptedException {
-        JarsFirst path = classPath();
-        String key = key(path);
+        CacheMaker recipe = CacheMaker.of(plain);
+        String key = key(recipe);
         if (caches.find(key).isEmpty()) {
             Path made = caches.clearWorkshop().resolve(key);
             try {
-                List<String> options = new ArrayList<>(shaping());
-                options.addAll(TRAINING);
-                options.add("-XX:AOTCacheOutput=" + made);
-                run(new JavaCommand(options, path.jars()), Rehearsal.class.getName(), caches);
-                List<String> strict = new ArrayList<>(shaping());
-                strict.addAll(List.of("-XX:-AlwaysPreTouch", "-XX:AOTMode=on"));
-                run(using(made, strict, path), "-version", caches);
-                if (!key.equals(key(classPath()))) {
+                recipe.make(made, caches.path().resolve("latest.log"));
+                if (!key.equals(key(CacheMaker.of(plain)))) {
                     return; // a jar has changed meanwhile
                 }
                 LOG.info("Further nodes start with an AOT cache. file={}", caches.add(key, made));
@@ -167,36 +122,6 @@ final class StartCache {
             }
         }
         isWanted = false;
-    }
-
-    /** At the lowest priority, and without the variables that would configure a node. */
-    private static void run(JavaCommand java, String main, CacheFolder caches)
-            throws IOException, InterruptedException {
-        OptionsFile options = OptionsFile.write(java.options());
-        List<String> words =
-                new ArrayList<>(Files.isExecutable(NICE) ? List.of(NICE.toString(), "-n", "19") : List.of());
-        words.addAll(java.words(options));
-        words.add(main);
-        Path log = caches.path().resolve("latest.log");
-        ProcessBuilder builder = new ProcessBuilder(words)
-                .directory(caches.path().toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile());
-        builder.environment().keySet().removeIf(name -> !name.matches("LANG|LC_.*|LD_LIBRARY_PATH"));
-        try {
-            Process process = builder.start();
-            try {
-                if (!process.waitFor(TIME_LIMIT) || process.exitValue() != 0) {
-                    throw new IOException("it could not be made; see " + log);
-                }
-            } finally {
-                List<ProcessHandle> assemblers = process.descendants().toList();
-                process.destroyForcibly();
-                assemblers.forEach(ProcessHandle::destroyForcibly);
-            }
-        } finally {
-            options.delete();
-        }
     }
 
     private void giveUp(IOException why) {

@@ -3,6 +3,7 @@ package io.swell.node.providers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.swell.Prepare;
 import io.swell.testsupport.ForkedJvm;
 import io.swell.testsupport.ForkedJvmCommand;
 import java.io.File;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +50,7 @@ class StartCacheIT {
     private static final String SHOP = """
             public class Shop extends akka.actor.AbstractExtensionId<Shop> implements akka.actor.Extension, akka.actor.ExtensionIdProvider {
                 static boolean hasRun;
+                public static void premain(String options) {}
                 public Shop lookup() { return this; }
                 public Shop createExtension(akka.actor.ExtendedActorSystem system) {
                     if (!hasRun) Runtime.getRuntime().halt(9);
@@ -97,6 +100,55 @@ class StartCacheIT {
             parent.closeInput();
             parent.awaitExit(LONG);
         }
+    }
+
+    @Test
+    void aPreparedProgramWorksWithAnAgentOrWithoutItsCacheButNeverRunsOldCode() throws Exception {
+        Path shop = shop(1);
+        String classPath = classPath(shop);
+        Path start = folder.resolve("start");
+        try (ForkedJvm prepare = ForkedJvm.of(Prepare.class, start.toString())
+                .classPath(classPath)
+                .start("prepare")) {
+            assertThat(prepare.awaitExit(LONG)).as(prepare.tail()).isZero();
+        }
+        String cache = start.resolve("cache.aot").toString();
+        ForkedJvmCommand program = ForkedJvm.of("Shop")
+                .jvmFlags(
+                        "@" + start.resolve("options"),
+                        "-Dlogback.configurationFile=" + folder.resolve("shop-1/log.xml"))
+                .classPath(String.join(
+                        File.pathSeparator,
+                        JarsFirst.of(List.of(classPath.split(File.pathSeparator)))
+                                .whole()));
+
+        try (ForkedJvm parent = program.start("prepared")) {
+            assertThat(nextNodeMaps(parent, 1)).contains(cache);
+        }
+
+        Path old = Files.copy(shop, folder.resolve("old"), StandardCopyOption.COPY_ATTRIBUTES);
+        replaceUnnoticed(shop, shop(2));
+        try (ForkedJvm parent = program.start("changed")) {
+            assertThat(parent.awaitLine("has old code", LONG)).contains(shop.toString(), "io.swell.Prepare");
+        }
+
+        replaceUnnoticed(shop, old);
+        Path away = Files.move(Path.of(cache), folder.resolve("away"));
+        try (ForkedJvm parent = program.start("without-cache")) {
+            assertThat(nextNodeMaps(parent, 1)).doesNotContain(".aot");
+        }
+
+        Files.move(away, Path.of(cache));
+        try (ForkedJvm parent = program.jvmFlags("-javaagent:" + agent()).start("with-agent")) {
+            assertThat(nextNodeMaps(parent, 1)).doesNotContain(".aot");
+        }
+    }
+
+    private Path agent() throws IOException {
+        Path manifest = Files.writeString(folder.resolve("manifest"), "Premain-Class: Shop\n");
+        Path jar = folder.resolve("agent.jar");
+        run("jar", "cfm", jar.toString(), manifest.toString());
+        return jar;
     }
 
     private static void replaceUnnoticed(Path jar, Path next) throws IOException {

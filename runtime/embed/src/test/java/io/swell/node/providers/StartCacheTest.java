@@ -88,7 +88,7 @@ class StartCacheTest {
     @ValueSource(strings = {"-javaagent:tracing.jar", "-XX:+UseZGC", "-Xmx40g", "-XX:AOTCache=own.aot", "@options"})
     void aJvmWithOtherOptionsStartsAsUsual(String option) throws IOException {
         String swell = jar("swell.jar", "", SWELL);
-        String key = cacheWith("-Dregion=north").key(JarsFirst.of(List.of(swell)));
+        String key = StartCache.key(CacheMaker.of(new JavaCommand(List.of("-Dregion=north"), List.of(swell))));
         Path file =
                 CacheFolder.open(folder.resolve("cache")).add(key, Files.writeString(folder.resolve("made"), "code"));
 
