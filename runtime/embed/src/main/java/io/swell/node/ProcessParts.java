@@ -88,6 +88,7 @@ import io.swell.shared.protocol.service.JsonMethodCall;
 import io.swell.shared.removal.RemovedDeployments;
 import io.swell.shared.threads.DefaultThreads;
 import io.swell.shared.timer.PreciseTimer;
+import io.swell.shared.transport.HostCodecs;
 import io.swell.shared.transport.SampleCall;
 import java.io.File;
 import java.nio.file.Path;
@@ -154,6 +155,9 @@ public final class ProcessParts implements HandleRegistry {
                         parts.happened(deployment, wasLoaded ? CallEvent.KEY_HIT : CallEvent.KEY_MISS));
         if (!GuestNode.isLightened(config)) {
             SampleCall.runInBackground(system);
+        }
+        if (!settings.replicaHost().pool().isEmpty()) { // while it waits for its admission
+            system.dispatchers().lookup(DispatcherSelector.blocking()).execute(() -> HostCodecs.build(system));
         }
         if (!GuestNode.isLightened(config) && !WebStarter.isPresent()) {
             BacklogTakers.start(system, parts::spawnHandle, NodeHealth.get(system)::isLeaving);

@@ -10,6 +10,7 @@ import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import com.typesafe.config.Config;
 import io.swell.node.NodeRoles;
+import io.swell.node.remoting.FirstConnection;
 import io.swell.node.remoting.LoneAccess;
 import io.swell.node.remoting.NodeSecret;
 import io.swell.provider.NodeListing;
@@ -97,6 +98,7 @@ public final class ProcessesProvider implements NodeProvider {
     private @Nullable StartCache cache;
     private ResourceAmounts resources;
     private int crashesInRow;
+    private boolean hasListed;
 
     public ProcessesProvider(NodePoolConfig pool) {
         this.pool = pool;
@@ -114,7 +116,7 @@ public final class ProcessesProvider implements NodeProvider {
     @Override
     public synchronized void attach(ActorSystem<?> system) {
         this.system = system;
-        if (settings.hasStartCache() && cache == null) {
+        if (settings.hasStartCache() && cache == null && !PreparedStart.isInUse()) { // they inherit that one
             cache = new StartCache(CacheFolder.usual(), plainCommand());
         }
         ProcessesProvider former = LastingNode.get(system)
@@ -175,6 +177,10 @@ public final class ProcessesProvider implements NodeProvider {
             }
         }
         crashes.forEach((id, crash) -> nodes.add(new Node(id, State.STARTING, crash.cause())));
+        if (!hasListed && LoneAccess.isClosed(system().settings().config()) && members.isEmpty()) {
+            FirstConnection.rehearse(system());
+        }
+        hasListed = true;
         if (cache != null && isAtRest(nodes)) {
             cache.prepare();
         }

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.event.Level;
 
 /** Who can connect to a node without seed nodes. {@code ProcessesIT} has the JVMs of its pool. */
 class LoneAccessTest {
@@ -89,6 +90,16 @@ class LoneAccessTest {
         assertThat(Cluster.get(lone).state().getMembers())
                 .extracting(member -> member.address())
                 .containsExactlyInAnyOrder(lone.address(), own.address());
+    }
+
+    @Test
+    void aNodeConnectsToItselfWithoutAWarning() {
+        ActorSystem<?> lone = system(setup(""));
+
+        LoggingTestKit.empty().withLogLevel(Level.WARN).withOccurrences(0).expect(lone, () -> {
+            FirstConnection.connect(lone);
+            return null;
+        });
     }
 
     /** The certificate is no secret: the node shows it to whoever connects. */
