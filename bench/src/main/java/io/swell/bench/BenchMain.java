@@ -51,6 +51,8 @@ public final class BenchMain {
             "--callers",
             "--seed",
             "--count",
+            "--rounds",
+            "--picture",
             "--parallel");
 
     /** The options without a value, beside {@code --quick}. */

@@ -55,8 +55,17 @@ final class BatchTables {
                 .line("Times are in seconds; orders count from the batch's beginning. >: a node still ran in the end.")
                 .must(Must.never(
                         "jobs lost",
-                        verdicts.stream().mapToLong(it -> it.run().lost()).sum()))
-                .must(none("batches that take over 1.2 times the ideal plus 5 s", verdicts, Verdict::isSlow))
+                        verdicts.stream().mapToLong(it -> it.run().lost()).sum()));
+    }
+
+    /** A real machine has bad minutes. */
+    static void requireOfMost(List<Verdict> verdicts, BenchReport report) {
+        long met = verdicts.stream().filter(it -> it.words().equals("met")).count();
+        report.must(Must.atLeast("batches that meet both of their limits", "%", 80, 100.0 * met / verdicts.size()));
+    }
+
+    static void requireOfAll(List<Verdict> verdicts, BenchReport report) {
+        report.must(none("batches that take over 1.2 times the ideal plus 5 s", verdicts, Verdict::isSlow))
                 .must(none(
                         "batches with over 1.2 times the ideal's node-seconds plus keep-empty for each node",
                         verdicts,

@@ -4,21 +4,26 @@ import io.swell.bench.Bench;
 import io.swell.bench.BenchMain.Call;
 import io.swell.bench.BenchReport;
 import io.swell.bench.jvm.BenchFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Gives drawn batches to a cluster with a node pool, and judges their time and node-seconds by an ideal fleet. */
+/** Gives batches to a cluster with a node pool, and judges their time and node-seconds by an ideal fleet and by KEDA's rule. */
 public final class Batches implements Bench {
 
-    private static final int COUNT = 20;
+    private static final int ROUNDS = 3;
+    private static final int SIMULATED_COUNT = 20;
+    private static final int REAL_COUNT = 10;
     private static final int QUICK_COUNT = 2;
 
     @Override
     public String question() {
         return "does queued work get its nodes at once, and give them back? [--simulated] [--verbose] [--seed N]"
-                + " [--first N] [--count N] [--only NAMES] [--parallel N]";
+                + " [--first N] [--count N] [--only NAMES] [--parallel N] [--rounds N] [--picture FILE]";
     }
 
     @Override
@@ -30,13 +35,37 @@ public final class Batches implements Bench {
         if (call.has("--simulated")) {
             List<Verdict> verdicts = simulate(batches, call.has("--verbose"));
             BatchTables.besideIdeal(verdicts, report);
+            BatchTables.requireOfAll(verdicts, report);
             BatchTables.besidePeers(verdicts, report);
         } else {
-            int parallel = call.number("--parallel", Runtime.getRuntime().availableProcessors());
+            int parallel =
+                    call.number("--parallel", Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
             BenchFailure.unless(parallel >= 1, "--parallel must be at least 1, was: " + parallel);
-            BatchTables.besideIdeal(RealBatches.play(batches, parallel, call.has("--verbose")), report);
+            compare(call, report);
+            if (!batches.isEmpty()) {
+                List<Verdict> verdicts = RealBatches.play(batches, parallel, call.has("--verbose"));
+                BatchTables.besideIdeal(verdicts, report);
+                BatchTables.requireOfMost(verdicts, report);
+            }
         }
         return report;
+    }
+
+    private static void compare(Call call, BenchReport report) {
+        int count = call.number("--rounds", call.has("--only") || call.has("--first") ? 0 : call.quick() ? 1 : ROUNDS);
+        if (count <= 0) {
+            return;
+        }
+        List<Round> rounds = new Comparison(call.has("--verbose")).play(count);
+        Comparison.report(rounds, report);
+        String picture = call.options().get("--picture");
+        try {
+            if (picture != null) {
+                Files.writeString(Path.of(picture), BatchPicture.of(Comparison.usualRun(rounds)));
+            }
+        } catch (IOException e) {
+            report.line("The picture is not written: " + e);
+        }
     }
 
     private static List<Verdict> simulate(List<BenchBatch> batches, boolean isVerbose) {
@@ -51,7 +80,7 @@ public final class Batches implements Bench {
         return verdicts;
     }
 
-    /** The named rows take longest, so they come first. They are left out if only some numbers are asked for. */
+    /** The named rows take longest, so they come first. Only a whole simulation has them unasked. */
     static List<BenchBatch> chosen(Call call, int seed) {
         if (call.has("--only")) {
             return Stream.of(call.options().getOrDefault("--only", "").split(",", -1))
@@ -59,9 +88,10 @@ public final class Batches implements Bench {
                     .toList();
         }
         int first = call.number("--first", 1);
-        int count = call.number("--count", call.quick() ? QUICK_COUNT : COUNT);
-        BenchFailure.unless(first >= 1 && count >= 1, "--first and --count must be at least 1");
-        boolean isWhole = !call.quick() && !call.has("--first") && !call.has("--count");
+        int count = call.number(
+                "--count", call.quick() ? QUICK_COUNT : call.has("--simulated") ? SIMULATED_COUNT : REAL_COUNT);
+        BenchFailure.unless(first >= 1 && count >= 0, "--first must be at least 1, and --count at least 0");
+        boolean isWhole = call.has("--simulated") && !call.quick() && !call.has("--first") && !call.has("--count");
         return Stream.concat(
                         isWhole ? Stream.of(BenchBatch.step(), BenchBatch.patient()) : Stream.empty(),
                         IntStream.range(first, first + count).mapToObj(number -> Drawing.batch(seed, number)))

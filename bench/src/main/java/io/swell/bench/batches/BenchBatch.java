@@ -53,6 +53,14 @@ record BenchBatch(
                 0);
     }
 
+    /** The batch that each {@link RealFleet} gets: 450 jobs of 100 ms of CPU time, after 15 s with a job a second. */
+    static BenchBatch compared() {
+        double comes = 15;
+        List<Job> jobs = new ArrayList<>(paced(computing(0.2, true), 0, comes, 1));
+        IntStream.range(0, 450).forEach(_ -> jobs.add(computing(0.2, false).sentAt(comes)));
+        return new BenchBatch("compared", "450 x 0.2 s computing", JobWay.ROUTER, USUAL_WAIT, jobs, List.of(comes), 0);
+    }
+
     /** A steady load of half a node, which rises to 2.5 nodes for a while. */
     static BenchBatch step() {
         double from = 30;

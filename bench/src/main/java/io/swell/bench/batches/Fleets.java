@@ -43,7 +43,7 @@ final class Fleets {
         return cheapestOfQuick(
                 batch,
                 platform,
-                IntStream.rangeClosed(0, Platform.MOST_NODES)
+                IntStream.rangeClosed(0, platform.mostNodes())
                         .mapToObj(withNodes)
                         .toList(),
                 Comparator.comparingInt(run -> run.nodes().size()));

@@ -13,6 +13,7 @@ import io.swell.replica.RequestHandler;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.lang.ref.Reference;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +51,9 @@ public final class JobCode {
             REPLICAS.decrementAndGet();
         }
     }
+
+    /** The {@code nanoTime} at which this JVM has begun its first job. */
+    static final CompletableFuture<Long> FIRST_JOB = new CompletableFuture<>();
 
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final AtomicInteger REPLICAS = new AtomicInteger();
@@ -133,6 +137,7 @@ public final class JobCode {
 
     /** It counts the CPU time of its thread, with that of the allocation, so it is the same work on any machine. */
     private static int work(Task task) throws InterruptedException {
+        FIRST_JOB.complete(System.nanoTime());
         RUNNING.incrementAndGet();
         long until = THREADS.getCurrentThreadCpuTime() + task.cpuNanos;
         byte[][] held = {};

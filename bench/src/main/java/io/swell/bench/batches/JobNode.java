@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The program of each node. The first obeys the bench, and gets its configuration as its argument. The provider starts the others, so
- * they tell the bench about themselves in files, named by their process id.
+ * The program of each node. The first obeys the bench, and gets its configuration as its argument. The others
+ * tell the bench about themselves in files, named by their process id.
  */
 public final class JobNode {
 
@@ -33,6 +33,12 @@ public final class JobNode {
 
     /** The file with the {@code nanoTime} at which a node has joined. */
     static final String JOINED = ".joined";
+
+    /** The same for the beginning of its first job. */
+    static final String WORKED = ".worked";
+
+    /** The second argument of a node that the bench has launched to join the first. */
+    static final String JOINS = "joins";
 
     /** The file with its replicas and running jobs; only with {@link #VERBOSE}. */
     static final String USE = ".use";
@@ -52,6 +58,10 @@ public final class JobNode {
             node.join(Swell.node());
             return;
         }
+        if (List.of(arguments).contains(JOINS)) {
+            node.join(Swell.node(ConfigFactory.parseString(arguments[0])));
+            return;
+        }
         new ChildCommands()
                 .on("join", command -> node.join(Swell.node(ConfigFactory.parseString(arguments[0]))))
                 .on("plan", node::plan)
@@ -65,6 +75,7 @@ public final class JobNode {
 
     @SuppressWarnings("FutureReturnValueIgnored") // it runs until the JVM ends
     private Map<String, ?> join(NodeBuilder builder) {
+        JobCode.FIRST_JOB.thenAccept(began -> write(WORKED, began.toString()));
         swell = JobCode.register(way, builder).start();
         CompletableFuture<Long> joined = new CompletableFuture<>();
         Cluster.get(swell.system()).registerOnMemberUp(() -> joined.complete(System.nanoTime()));

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.List;
 import java.util.stream.DoubleStream;
 
 /**
@@ -16,6 +17,10 @@ import java.util.stream.DoubleStream;
  */
 final class Keda {
 
+    private static final List<Double> TARGETS = DoubleStream.iterate(1, target -> target < 2_000, target -> 2 * target)
+            .boxed()
+            .toList();
+
     private Keda() {}
 
     /**
@@ -23,25 +28,31 @@ final class Keda {
      * minutes.
      */
     static BatchResult tuned(BenchBatch batch, Platform platform) {
-        return Fleets.cheapestOfQuick(
-                batch,
-                platform,
-                DoubleStream.iterate(1, target -> target < 2_000, target -> 2 * target)
-                        .mapToObj(target -> run(batch, platform, target))
-                        .toList(),
-                Comparator.comparingDouble(BatchResult::nodeSeconds));
+        return run(batch, platform, bestTarget(batch, platform));
     }
 
-    /** @param target the jobs for each pod */
-    static BatchResult run(BenchBatch batch, Platform platform, double target) {
+    static double bestTarget(BenchBatch batch, Platform platform) {
+        List<BatchResult> runs =
+                TARGETS.stream().map(target -> run(batch, platform, target)).toList();
+        return TARGETS.get(runs.indexOf(
+                Fleets.cheapestOfQuick(batch, platform, runs, Comparator.comparingDouble(BatchResult::nodeSeconds))));
+    }
+
+    /** For pods of which the first node is one. */
+    static Hpa hpa(Platform platform) {
         ScalingRules down = new ScalingRules(
                 ScalingRules.Select.MAX,
                 Math.round(1e6 * platform.keepEmptySeconds()),
                 ScalingRules.DEFAULT_DOWN.steps());
-        Hpa hpa = new Hpa(
+        return new Hpa(
                 new Hpa.Behavior(ScalingRules.DEFAULT_UP, down, Tolerance.DEFAULT, 0),
-                new Conditions(1, Duration.ZERO, Duration.ZERO, 1, 1 + Platform.MOST_NODES, 1),
+                new Conditions(1, Duration.ZERO, Duration.ZERO, 1, 1 + platform.mostNodes(), 1),
                 1);
+    }
+
+    /** @param target the jobs for each pod */
+    static BatchResult run(BenchBatch batch, Platform platform, double target) {
+        Hpa hpa = hpa(platform);
         Workers workers = new Workers(batch, platform);
         Deque<Workers.Worker> pool = new ArrayDeque<>();
         // On average, a batch comes in the middle between two syncs.

@@ -10,7 +10,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,55 +20,59 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * A first node, and the JVMs that its pool starts with the provider {@code processes}. Each has a CPU limit from its first moments on, as
+ * A first node, and the JVMs that its pool or the bench starts. Each has a CPU limit from its first moments on, as
  * a pod has: a process that appears in the first node's control group is moved to one of its own.
  */
 final class LimitedCluster implements AutoCloseable {
-
-    /** What every JVM gets. The quick compiler and the serial collector suit a part of a processor. */
-    static final List<String> JAVA = List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx" + Platform.HEAP_MIB + "m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:-UsePerfData",
-            "-Xlog:disable", // the JVM would warn on the stream of the answers
-            "-cp",
-            System.getProperty("java.class.path"));
 
     private static final Duration LOOK = Duration.ofMillis(20);
     private static final int LOOKS_FOR_END = 250;
     private static final AtomicInteger GROUPS = new AtomicInteger();
 
-    private final double cpu;
+    private final List<String> command;
+    private final String settings;
+    private final Deque<Process> launched = new ArrayDeque<>();
     private final Path folder;
     private final List<CpuLimit> limits = new ArrayList<>();
     private final List<LimitedNode> pool = new CopyOnWriteArrayList<>();
     private final Thread cleaner = new Thread(this::end);
     private final ChildJvm jvm;
     private final LimitedNode first;
+    private final double startCpuSeconds;
     private boolean hasEnded;
     private volatile String fault = "";
 
     /**
      * Starts the first node, and waits until it has joined.
      *
-     * @param cpu the limit of each JVM
-     * @param options of each JVM
-     * @param settings beside those of the {@link Platform}
+     * @param own settings beside those of the {@link Platform}
+     * @param hasSeeds whether JVMs that the bench launches may join. Otherwise it is a lone node, which uses TLS
      */
-    LimitedCluster(BenchBatch batch, double cpu, List<String> options, String settings) {
-        this.cpu = cpu;
+    LimitedCluster(BenchBatch batch, String own, boolean hasSeeds, boolean isVerbose) {
+        command = new ArrayList<>(Image.java());
         try {
             folder = Files.createTempDirectory("swell-batches-");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        command.addAll(List.of(
+                "-D" + JobNode.VERBOSE + "=" + isVerbose,
+                "-D" + JobNode.WAY + "=" + batch.way(),
+                "-D" + JobNode.FOLDER + "=" + folder,
+                JobNode.class.getName()));
+        int port = BenchNode.freePort();
+        settings = String.join(
+                "\n",
+                Platform.settings(batch.sloWait()),
+                "swell.cluster.state-folder = null",
+                "akka.remote.artery.canonical.port = " + port,
+                hasSeeds ? "akka.cluster.seed-nodes = [\"akka://swell@127.0.0.1:" + port + "\"]" : "",
+                own);
         Runtime.getRuntime().addShutdownHook(cleaner);
         CpuLimit limit = newLimit();
-        long launched = System.nanoTime();
-        jvm = ChildJvm.start("first", limit.around(command(batch, options, settings)));
-        first = new LimitedNode("first", ProcessHandle.of(jvm.pid()).orElseThrow(), launched, folder);
+        long began = System.nanoTime();
+        jvm = ChildJvm.start("first", limit.around(commandWith(settings)));
+        first = new LimitedNode("first", ProcessHandle.of(jvm.pid()).orElseThrow(), began, folder);
         Thread watch = new Thread(() -> watch(limit), "pool-watch");
         watch.setDaemon(true);
         watch.start();
@@ -79,24 +85,40 @@ final class LimitedCluster implements AutoCloseable {
                                 .toList()));
         jvm.ask("join");
         first.check();
+        startCpuSeconds = first.cpuSeconds();
     }
 
-    private List<String> command(BenchBatch batch, List<String> options, String settings) {
-        List<String> command = new ArrayList<>(JAVA);
-        command.addAll(options);
-        command.add("--sun-misc-unsafe-memory-access=allow");
-        command.add("-D" + JobNode.WAY + "=" + batch.way());
-        command.add("-D" + JobNode.FOLDER + "=" + folder);
-        command.add(JobNode.class.getName());
-        command.add(String.join(
-                "\n",
-                Platform.settings(batch.sloWait()),
-                "swell.node-pools.pool.processes.start-cache = false",
-                "swell.node-pools.pool.processes.main-class = " + JobNode.class.getName(),
-                "swell.cluster.state-folder = null",
-                "akka.remote.artery.canonical.port = " + BenchNode.freePort(),
-                settings));
-        return command;
+    private List<String> commandWith(String... arguments) {
+        return Stream.concat(command.stream(), Stream.of(arguments)).toList();
+    }
+
+    /** The CPU time of the first node's start, which is the same work each time, and so shows the machine's speed. */
+    double startCpuSeconds() {
+        return startCpuSeconds;
+    }
+
+    /** Starts a JVM like those of a pool. */
+    synchronized void launch() {
+        String joining = settings + "\nakka.remote.artery.canonical.port = 0\nakka.cluster.roles = [replica, handle]";
+        try {
+            Process process = new ProcessBuilder(newLimit().around(commandWith(joining, JobNode.JOINS)))
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(jvm.log().toFile()))
+                    .start();
+            launched.add(process);
+            add(process.toHandle());
+        } catch (IOException e) {
+            throw new BenchFailure("cannot launch a node: " + e, e);
+        }
+    }
+
+    /** Sends SIGTERM to the latest JVM of {@link #launch}. */
+    synchronized void endLatest() {
+        launched.removeLast().destroy();
+    }
+
+    private void add(ProcessHandle process) {
+        pool.add(new LimitedNode("pool-" + (pool.size() + 1), process, System.nanoTime(), folder));
     }
 
     ChildJvm jvm() {
@@ -122,7 +144,7 @@ final class LimitedCluster implements AutoCloseable {
                 CpuLimit.create("swell-batches-" + ProcessHandle.current().pid() + "-" + GROUPS.incrementAndGet());
         limits.add(limit);
         try {
-            limit.set(cpu);
+            limit.set(Platform.CPU);
         } catch (IOException e) {
             throw new BenchFailure("a CPU limit needs the cpu controller in the control group of the bench: " + e, e);
         }
@@ -146,7 +168,7 @@ final class LimitedCluster implements AutoCloseable {
         for (long pid : ofFirst.processes()) {
             ProcessHandle process = ProcessHandle.of(pid).orElse(null);
             if (pid != jvm.pid() && process != null) {
-                pool.add(new LimitedNode("pool-" + (pool.size() + 1), process, System.nanoTime(), folder));
+                add(process);
                 newLimit().take(pid);
             }
         }

@@ -42,6 +42,15 @@ final class LimitedNode {
         return Optional.ofNullable(joined.getNow(null));
     }
 
+    /** When it began its first job. */
+    Optional<Long> workedNanos() {
+        return read(JobNode.WORKED).map(Long::valueOf);
+    }
+
+    double cpuSeconds() {
+        return process.info().totalCpuDuration().orElseThrow().toNanos() / 1e9;
+    }
+
     Optional<Long> endedNanos() {
         return Optional.ofNullable(ended.getNow(null));
     }

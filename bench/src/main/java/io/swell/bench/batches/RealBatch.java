@@ -22,7 +22,7 @@ final class RealBatch implements AutoCloseable {
     private static final double OWN_CPU = 0.025;
 
     /** A node of the pool starts this many times as long as the first, which has no cluster to join. */
-    private static final double POOL_TO_FIRST_START = 2;
+    private static final double POOL_TO_FIRST_START = 1.3;
 
     private static final Duration POLL = Duration.ofMillis(500);
 
@@ -42,6 +42,7 @@ final class RealBatch implements AutoCloseable {
     private static final int LOG_LINES = 12;
 
     private final BenchBatch batch;
+    private final RealFleet fleet;
     private final boolean isVerbose;
     private final Timeline timeline;
     private final LimitedCluster cluster;
@@ -54,17 +55,31 @@ final class RealBatch implements AutoCloseable {
      *
      * @param nodesOfBench gets the nodes of its pool; those of other batches give the start time if it has none
      */
-    RealBatch(BenchBatch batch, String archiveOption, Set<LimitedNode> nodesOfBench, boolean isVerbose) {
+    RealBatch(BenchBatch batch, RealFleet fleet, boolean hasSeeds, Set<LimitedNode> nodesOfBench, boolean isVerbose) {
         this.nodesOfBench = nodesOfBench;
         this.batch = batch;
+        this.fleet = fleet;
         this.isVerbose = isVerbose;
         this.timeline = new Timeline(batch);
-        this.cluster = new LimitedCluster(
-                batch, Platform.CPU, List.of(archiveOption, "-D" + JobNode.VERBOSE + "=" + isVerbose), "");
+        this.cluster = new LimitedCluster(batch, fleet.settings(), hasSeeds, isVerbose);
+    }
+
+    double startCpuSeconds() {
+        return cluster.startCpuSeconds();
+    }
+
+    /** After the play: the mean time from the order of a node to its first job; not a number if none had a job. */
+    double secondsToFirstJob() {
+        return cluster.pool().stream()
+                .flatMap(node -> node.workedNanos().map(worked -> worked - node.orderedNanos).stream())
+                .mapToDouble(nanos -> nanos / 1e9)
+                .average()
+                .orElse(Double.NaN);
     }
 
     /** @param afterWork is run when the batch's jobs have ended, and only idle nodes and a steady load remain */
     Verdict play(Runnable afterWork) {
+        fleet.awaitReady(cluster);
         zeroNanos = cluster.jvm().ask("begin").path("nanoTime").asLong();
         cluster.first().use();
         List<Double> ends = new ArrayList<>();
@@ -72,7 +87,9 @@ final class RealBatch implements AutoCloseable {
             awaitNone("leftOfBatch");
             nodesOfBench.addAll(cluster.pool());
             afterWork.run();
-            awaitNodes();
+            if (!(fleet instanceof RealFleet.ForPeak)) {
+                awaitNodes();
+            }
             cluster.jvm().ask("stop");
             awaitNone("open");
             JsonNode results = cluster.jvm().ask("results");
@@ -115,16 +132,17 @@ final class RealBatch implements AutoCloseable {
             if (!soFar.run().keepsNodes() && now() >= earliest) {
                 return;
             }
-            if (soFar.run().nodeSeconds() > soFar.allowedNodeSeconds()) {
+            if (fleet instanceof RealFleet.OfSwell && soFar.run().nodeSeconds() > soFar.allowedNodeSeconds()) {
                 latest = Math.min(latest, now() + OVERTIME_SECONDS);
             }
             poll("open");
-            Rig.sleep(POLL.multipliedBy(2));
+            Rig.sleep(POLL);
         }
     }
 
     private long poll(String count) {
         JsonNode progress = cluster.jvm().ask("progress");
+        fleet.follow(now(), progress.path("open").asLong(), cluster);
         if (isVerbose && now() >= lookAt) {
             double at = now();
             lookAt = at + LOOK_SECONDS;
@@ -152,7 +170,8 @@ final class RealBatch implements AutoCloseable {
                 .orElseGet(() -> meanStart(nodesOfBench)
                         .orElse(POOL_TO_FIRST_START
                                 * meanStart(List.of(cluster.first())).orElseThrow()));
-        return new Verdict(batch, new Platform(Platform.CPU - OWN_CPU, start), new BatchResult(ends, nodes));
+        return new Verdict(
+                batch, new Platform(Platform.CPU - OWN_CPU, start, RealFleet.MOST_NODES), new BatchResult(ends, nodes));
     }
 
     private static OptionalDouble meanStart(Collection<LimitedNode> nodes) {
@@ -167,6 +186,7 @@ final class RealBatch implements AutoCloseable {
         for (LimitedNode node : cluster.pool()) {
             timeline.note(seconds(node.orderedNanos), "ORDERED " + node.name);
             node.joinedNanos().ifPresent(at -> timeline.note(seconds(at), "JOINED " + node.name));
+            node.workedNanos().ifPresent(at -> timeline.note(seconds(at), "FIRST JOB " + node.name));
             node.endedNanos().ifPresent(at -> timeline.note(seconds(at), "ENDED " + node.name));
         }
         try (Stream<String> log = Files.lines(cluster.jvm().log())) {

@@ -19,7 +19,6 @@ final class RealBatches {
     private RealBatches() {}
 
     static List<Verdict> play(List<BenchBatch> batches, int parallel, boolean isVerbose) {
-        String archive = ClassArchive.option();
         Set<LimitedNode> nodes = ConcurrentHashMap.newKeySet();
         Semaphore places = new Semaphore(parallel);
         List<CompletableFuture<Verdict>> plays = new ArrayList<>();
@@ -28,7 +27,7 @@ final class RealBatches {
             if (comesAtOnce) {
                 places.acquireUninterruptibly();
             }
-            RealBatch real = new RealBatch(batch, archive, nodes, isVerbose);
+            RealBatch real = new RealBatch(batch, new RealFleet.OfSwell(), false, nodes, isVerbose);
             if (!comesAtOnce) {
                 places.acquireUninterruptibly();
             }

@@ -14,8 +14,8 @@ import java.time.Duration;
 /** Plays a batch in virtual time, under the real controller. */
 final class SimulatedBatch {
 
-    /** Its start is about that of the real nodes. */
-    static final Platform PLATFORM = new Platform(PoolSimulation.usableCpu(Platform.CPU), 15);
+    /** Its start is that of a pod. */
+    static final Platform PLATFORM = new Platform(PoolSimulation.usableCpu(Platform.CPU), 15, 3);
 
     private static final Duration REPLICA_START = Duration.ofMillis(100);
 
@@ -25,8 +25,9 @@ final class SimulatedBatch {
     private SimulatedBatch() {}
 
     static Verdict play(BenchBatch batch, Timeline timeline) {
-        SwellSettings settings = SwellSettings.fromConfig(ConfigFactory.parseString(Platform.settings(batch.sloWait()))
-                .withFallback(ConfigFactory.defaultReference()));
+        SwellSettings settings = SwellSettings.fromConfig(
+                ConfigFactory.parseString(Platform.settings(batch.sloWait()) + Platform.pool(PLATFORM.mostNodes()))
+                        .withFallback(ConfigFactory.defaultReference()));
         PoolSimulation.Result result = new PoolSimulation(
                         settings,
                         load(batch, settings),

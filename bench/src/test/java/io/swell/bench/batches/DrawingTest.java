@@ -31,8 +31,9 @@ class DrawingTest {
     }
 
     @Test
-    void theWholeBenchHasTheNamedRowsToo() {
-        assertThat(chosen(Map.of(), 1))
+    void theWholeSimulationHasTheNamedRowsToo() {
+        assertThat(chosen(Map.of(), 1)).hasSize(10);
+        assertThat(chosen(Map.of("--simulated", ""), 1))
                 .extracting(BenchBatch::name)
                 .hasSize(22)
                 .startsWith("step", "patient", "1")

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 final class Rounds {
 
     /** Jobs get the whole limit, and a node starts in 9 s, so one that the ideal orders works from 10 s on. */
-    static final Platform PLATFORM = new Platform(Platform.CPU, 9);
+    static final Platform PLATFORM = new Platform(Platform.CPU, 9, 3);
 
     private Rounds() {}
 

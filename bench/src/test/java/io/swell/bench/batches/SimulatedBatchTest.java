@@ -32,7 +32,7 @@ class SimulatedBatchTest {
 
         Verdict verdict = SimulatedBatch.play(batch, new Timeline(batch));
 
-        assertThat(verdict.run().nodes()).hasSize(Platform.MOST_NODES);
+        assertThat(verdict.run().nodes()).hasSize(SimulatedBatch.PLATFORM.mostNodes());
         assertThat(verdict.seconds()).isBetween(verdict.idealSeconds() - 1, 2 * verdict.idealSeconds());
     }
 
