@@ -15,9 +15,6 @@
     <maven.source.skip>true</maven.source.skip>
     <db-scheduler.version>16.12.0</db-scheduler.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <pekko.version>${pekko-node.version}</pekko.version>
-    <pekko-bom.version>${pekko-node.version}</pekko-bom.version>
-    <pekko-http.version>${pekko-node-http.version}</pekko-http.version>
   </properties>
   <dependencyManagement>
     <dependencies>

@@ -14,12 +14,9 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- What the image adds Swell to: any with a Java from 17 on and bash. -->
+    <!-- What the image adds Swell to: any with Java 25 or newer, and bash. -->
     <image.base>eclipse-temurin:25-jre</image.base>
     <unpacked>${project.build.directory}/swell-${project.version}/swell-${project.version}</unpacked>
-    <pekko.version>${pekko-node.version}</pekko.version>
-    <pekko-bom.version>${pekko-node.version}</pekko-bom.version>
-    <pekko-http.version>${pekko-node-http.version}</pekko-http.version>
   </properties>
   <dependencies>
     <dependency>

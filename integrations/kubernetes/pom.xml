@@ -12,9 +12,6 @@
   <description>What a node needs on Kubernetes: it finds the other pods, and adds and removes the pods of a Deployment.</description>
   <properties>
     <module.name>io.swell.kubernetes</module.name>
-    <pekko.version>${pekko-node.version}</pekko.version>
-    <pekko-bom.version>${pekko-node.version}</pekko-bom.version>
-    <pekko-http.version>${pekko-node-http.version}</pekko-http.version>
   </properties>
   <dependencies>
     <dependency>

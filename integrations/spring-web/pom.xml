@@ -12,9 +12,6 @@
   <description>The starter, Kubernetes and the live page in one jar, with a Jackson that no other library finds. Only for web and gRPC servers.</description>
   <properties>
     <module.name>io.swell.spring.web</module.name>
-    <pekko.version>${pekko-node.version}</pekko.version>
-    <pekko-bom.version>${pekko-node.version}</pekko-bom.version>
-    <pekko-http.version>${pekko-node-http.version}</pekko-http.version>
   </properties>
   <dependencies>
     <!-- In the jar. They are optional, so that an application does not get them a second time. -->

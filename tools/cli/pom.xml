@@ -12,9 +12,6 @@
   <properties>
     <module.name>io.swell.node</module.name>
     <forkCount>2</forkCount>
-    <pekko.version>${pekko-node.version}</pekko.version>
-    <pekko-bom.version>${pekko-node.version}</pekko-bom.version>
-    <pekko-http.version>${pekko-node-http.version}</pekko-http.version>
   </properties>
   <dependencies>
     <!-- The rest of the Jackson that Akka names, for programs with an actor system of their own or with JSON for Scala. -->
