@@ -9,7 +9,7 @@
   </parent>
   <artifactId>swell-pekko-build</artifactId>
   <name>Swell for Pekko</name>
-  <description>Copies the project to target/swell with Pekko's names, and runs the same Maven command there.</description>
+  <description>Copies the project with Pekko's names, to target/swell for Pekko 1 and target/swell2 for Pekko 2, and runs the same Maven command there.</description>
   <properties>
     <module.name>io.swell.pekko</module.name>
     <copy>${project.build.directory}/swell</copy>
@@ -56,6 +56,20 @@
             </goals>
             <configuration>
               <pom>${copy}/pom.xml</pom>
+              <goals>${session.request.goals}</goals>
+              <profiles>${session.request.activeProfiles}</profiles>
+              <properties>${session.userProperties}</properties>
+              <noLog>true</noLog>
+            </configuration>
+          </execution>
+          <execution>
+            <id>build-the-copy-for-pekko-2</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <pom>${copy}2/pom.xml</pom>
               <goals>${session.request.goals}</goals>
               <profiles>${session.request.activeProfiles}</profiles>
               <properties>${session.userProperties}</properties>

@@ -45,14 +45,31 @@ public final class RenamedCopy {
 
     private RenamedCopy() {}
 
-    /** Takes the folder of the project and that of the copy. */
+    /** Takes the folder of the project and that of the copy. The copy for {@link PekkoTwo} has the same path with a 2 at its end. */
     public static void main(String[] arguments) throws IOException {
-        update(Path.of(arguments[0]).normalize(), Path.of(arguments[1]));
+        Map<String, String> contents = contents(Path.of(arguments[0]).normalize());
+        write(contents, Path.of(arguments[1]));
+        write(forPekkoTwo(contents), Path.of(arguments[1] + "2"));
     }
 
     static void update(Path project, Path copy) throws IOException {
+        write(contents(project), copy);
+    }
+
+    private static Map<String, String> forPekkoTwo(Map<String, String> contents) {
+        PekkoTwo two = new PekkoTwo(contents.getOrDefault("build-support/bom/pom.xml", ""));
+        Map<String, String> changed = new HashMap<>();
+        contents.forEach((name, content) -> {
+            if (two.has(name)) {
+                changed.put(name, content.indexOf(0) >= 0 ? content : two.apply(name, content));
+            }
+        });
+        return changed;
+    }
+
+    private static void write(Map<String, String> contents, Path copy) throws IOException {
         Set<Path> stale = new HashSet<>(files(Files.createDirectories(copy)));
-        for (Map.Entry<String, String> file : contents(project).entrySet()) {
+        for (Map.Entry<String, String> file : contents.entrySet()) {
             Path target = copy.resolve(file.getKey());
             if (!stale.remove(target) || !read(target).equals(file.getValue())) {
                 Files.createDirectories(target.getParent());

@@ -15,6 +15,12 @@ import java.util.regex.Pattern;
  */
 public record LibraryVersions(String toolkit, String toolkitVersion, String http, String jackson, String scala) {
 
+    /** The major version that this build is for, if it is one for Pekko. */
+    private static final int PEKKO_LINE = 1;
+
+    /** The option of Java for {@link #hasInternalUnsafe}. */
+    public static final String OPENS_UNSAFE = "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED";
+
     private static final String MISSING = "none";
     private static final String PAGE = " (docs/reference/builds.md#supported-versions)";
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
@@ -44,6 +50,7 @@ public record LibraryVersions(String toolkit, String toolkitVersion, String http
                 .ifPresent(problem -> {
                     throw new IllegalStateException(problem);
                 });
+        requireInternalUnsafe();
     }
 
     /**
@@ -63,6 +70,21 @@ public record LibraryVersions(String toolkit, String toolkitVersion, String http
         }
     }
 
+    /** Whether Java has opened what version 2 of Agrona needs, by an option or by a jar's manifest. */
+    public static boolean hasInternalUnsafe() {
+        return Object.class.getModule().isOpen("jdk.internal.misc", LibraryVersions.class.getModule());
+    }
+
+    /** The network transport of Pekko 2 uses that Agrona. A program that had no cluster before lacks the option. */
+    private static void requireInternalUnsafe() {
+        Module own = LibraryVersions.class.getModule();
+        if (!Object.class.getModule().isExported("jdk.internal.misc", own)
+                && LibraryVersions.class.getResource("/org/agrona/UnsafeApi.class") != null) {
+            throw new IllegalStateException("Swell needs Java's option " + OPENS_UNSAFE
+                    + ", since the cluster's transport uses Agrona 2 (docs/start/project.md#pekko-2)");
+        }
+    }
+
     /** Only the management port needs it. A wrong value of that key is reported later, with the other settings. */
     private static String httpOf(Config config) {
         String key = "swell.management.enabled";
@@ -75,9 +97,10 @@ public record LibraryVersions(String toolkit, String toolkitVersion, String http
     Optional<String> problem() {
         List<String> needs = new ArrayList<>();
         boolean isApache = toolkit.equals("Pekko");
-        if (isApache ? isFrom(toolkitVersion, 2) : isBefore(toolkitVersion, 2, 6, 21)) {
-            needs.add(toolkit + (isApache ? " 1.x" : " 2.6.21 or newer") + ", but has " + toolkitVersion
-                    + ": declare all of its modules in such a version");
+        if (isApache && (isBefore(toolkitVersion, PEKKO_LINE) || isFrom(toolkitVersion, PEKKO_LINE + 1))) {
+            needs.add(otherLine());
+        } else if (!isApache && isBefore(toolkitVersion, 2, 6, 21)) {
+            needs.add(toolkit + " 2.6.21 or newer, but has " + toolkitVersion + ": declare all of its modules in such a version");
         }
         if (http.equals(MISSING)) {
             needs.add(toolkit + " HTTP: declare akka-http-core");
@@ -96,6 +119,19 @@ public record LibraryVersions(String toolkit, String toolkitVersion, String http
         return needs.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Swell needs " + String.join(". It needs ", needs) + PAGE);
+    }
+
+    private String otherLine() {
+        String cure = isFrom(toolkitVersion, 3)
+                ? "declare all of its modules in such a version"
+                : "take io.swell:" + artifact(isFrom(toolkitVersion, 2) ? 2 : 1) + " in place of " + artifact(PEKKO_LINE)
+                        + ", and the same for Swell's other artifacts";
+        return toolkit + " " + PEKKO_LINE + ".x in this build, but has " + toolkitVersion + ": " + cure;
+    }
+
+    /** In parts, since the builds rename a whole name. */
+    private static String artifact(int line) {
+        return String.join("-", "swell", "pekko") + (line == 1 ? "" : line);
     }
 
     private static boolean isBefore(String version, int... limit) {

@@ -1,5 +1,6 @@
 package io.swell.node.providers;
 
+import io.swell.node.checks.LibraryVersions;
 import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.net.URISyntaxException;
@@ -39,7 +40,10 @@ record JavaCommand(List<String> options, List<String> classPath) {
      * @param further options, which override the others
      */
     static JavaCommand likeThisOne(ClassLoader loader, List<String> further) {
-        List<String> own = inherited(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        List<String> own = new ArrayList<>(inherited(ManagementFactory.getRuntimeMXBean().getInputArguments()));
+        if (LibraryVersions.hasInternalUnsafe() && !own.contains(LibraryVersions.OPENS_UNSAFE)) {
+            own.add(LibraryVersions.OPENS_UNSAFE); // a manifest opens it only for java -jar
+        }
         return new JavaCommand(Stream.concat(own.stream(), further.stream()).toList(), List.copyOf(classPath(loader)));
     }
 

@@ -1,5 +1,6 @@
 package io.swell.node.remoting;
 
+import io.swell.node.checks.LibraryVersions;
 import akka.actor.ActorSystem;
 import akka.actor.LightArrayRevolverScheduler;
 import akka.event.BusLogging;
@@ -47,6 +48,7 @@ public final class PortChoosingScheduler extends LightArrayRevolverScheduler {
         try {
             Optional<ActorSystem.Settings> starting = startingWith(config, log);
             if (starting.isPresent() && starting.get().HasCluster()) {
+                LibraryVersions.require(config); // the first of Swell's actors would end the JVM with a LinkageError
                 prepare(starting.get(), claim);
             }
         } catch (ReflectiveOperationException e) {
