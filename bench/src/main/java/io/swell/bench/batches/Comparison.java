@@ -51,9 +51,6 @@ final class Comparison {
         Round.Run swell = run("Swell", new RealFleet.OfSwell(), starts);
         Round.Run keda = run("KEDA", new RealFleet.ByKeda(batch, swell.verdict().platform(), lead), starts);
         Round.Run peak = run("peak", new RealFleet.ForPeak(), starts);
-        try (LimitedCluster last = new LimitedCluster(batch, "", true, isVerbose)) {
-            starts.add(last.startCpuSeconds());
-        }
         return new Round(swell, keda, peak, starts);
     }
 

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * One real run of each fleet, with the same batch.
  *
- * @param startCpuSeconds of the first node of each run, and of one more after the last
+ * @param startCpuSeconds of the first node of each run
  */
 record Round(Run swell, Run keda, Run peak, List<Double> startCpuSeconds) {
 

@@ -17,8 +17,8 @@ class ComparisonTest {
 
     @Test
     void aRoundIsRefusedIfOneStartTookOverAFifthMoreCpuTimeThanAnother() {
-        assertThat(round(2, 3.0, 3.5, 3.2, 3.0).isFair()).isTrue();
-        assertThat(round(2, 3.0, 3.1, 3.2, 3.7).isFair()).isFalse();
+        assertThat(round(2, 3.0, 3.5, 3.2).isFair()).isTrue();
+        assertThat(round(2, 3.0, 3.1, 3.7).isFair()).isFalse();
     }
 
     @Test
