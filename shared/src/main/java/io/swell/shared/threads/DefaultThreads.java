@@ -16,6 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -143,7 +144,7 @@ public final class DefaultThreads implements Extension, Executor {
             }
             boolean waits = get() != null;
             if (waits || work != null || isRunning) {
-                threads.execute(() -> {});
+                offer(() -> {});
             }
             return waits;
         }
@@ -200,8 +201,17 @@ public final class DefaultThreads implements Extension, Executor {
             return;
         }
         Task task = new Task(work);
-        threads.execute(task);
+        offer(task);
         watch(task);
+    }
+
+    /** A fork-join pool whose queue is broken refuses tasks for good; see {@link FreshTasks}. They then run elsewhere, like late ones. */
+    private void offer(Runnable task) {
+        try {
+            threads.execute(task);
+        } catch (RejectedExecutionException _) {
+            // The next look finds it.
+        }
     }
 
     /**
@@ -216,12 +226,16 @@ public final class DefaultThreads implements Extension, Executor {
         ForkJoinPool pool = lender;
         if (caller.getPool() != pool) {
             if (pool == null && !isLenderAsked.getAndSet(true)) {
-                threads.execute(this::findLender);
+                offer(this::findLender);
             }
             return false;
         }
         Loan loan = new Loan(work, borrower);
-        var _ = isLazy ? pool.lazySubmit(ForkJoinTask.adapt(loan)) : pool.submit(ForkJoinTask.adapt(loan));
+        try {
+            var _ = isLazy ? pool.lazySubmit(ForkJoinTask.adapt(loan)) : pool.submit(ForkJoinTask.adapt(loan));
+        } catch (RejectedExecutionException _) {
+            return false;
+        }
         watch(loan);
         return true;
     }
