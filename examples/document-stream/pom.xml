@@ -72,6 +72,9 @@
               <classpathPrefix>lib/</classpathPrefix>
               <useUniqueVersions>false</useUniqueVersions>
             </manifest>
+            <manifestEntries>
+              <Add-Opens>java.base/jdk.internal.misc</Add-Opens> <!-- only Pekko 2 needs it -->
+            </manifestEntries>
           </archive>
         </configuration>
       </plugin>

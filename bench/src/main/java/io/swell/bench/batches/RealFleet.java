@@ -12,8 +12,9 @@ sealed interface RealFleet {
     int MOST_NODES = 2;
 
     /** Gives each node that joins an actor, which reserves all of it. */
-    String ACTOR_ON_EACH = "swell.deployments.%s.autoscaling { min-replicas = %d, max-replicas = %2$d, share-when-quiet = false }\n"
-            .formatted(Platform.DEPLOYMENT, 1 + MOST_NODES);
+    String ACTOR_ON_EACH =
+            "swell.deployments.%s.autoscaling { min-replicas = %d, max-replicas = %2$d, share-when-quiet = false }\n"
+                    .formatted(Platform.DEPLOYMENT, 1 + MOST_NODES);
 
     String POOL = Platform.pool(MOST_NODES) + "swell.node-pools.pool.processes.main-class = " + JobNode.class.getName()
             + "\n";

@@ -17,7 +17,7 @@ record PekkoTwo(String bom) {
      * Neither is to be had in the versions of the BOM. Play is built on Pekko 1.
      */
     private static final List<String> LEFT_OUT =
-            List.of("build-support/test-support", "build-support/dist", "tools/cli", "bench", "examples/play");
+            List.of("build-support/test-support", "build-support/dist", "tools/cli", "swell", "bench", "examples/play");
 
     private static final Pattern TEST_DEPENDENCY =
             Pattern.compile("(?s)<dependency>(?:(?!</dependency>).)*?<scope>test</scope>.*?</dependency>");
@@ -26,11 +26,12 @@ record PekkoTwo(String bom) {
     private static final String MAVEN_OPTIONS = "-Dmaven.test.skip\n-Dpekko-http.version=2.0.0\n";
 
     boolean has(String file) {
-        return LEFT_OUT.stream().noneMatch(module -> file.startsWith(module + "/"));
+        return LEFT_OUT.stream().noneMatch(part -> (file + "/").startsWith(part + "/"));
     }
 
     String apply(String file, String content) {
-        String text = content.replaceAll("swell-pekko(?!2)", "swell-pekko2").replace("PEKKO_LINE = 1;", "PEKKO_LINE = 2;");
+        String text =
+                content.replaceAll("swell-pekko(?!2)", "swell-pekko2").replace("PEKKO_LINE = 1;", "PEKKO_LINE = 2;");
         if (file.equals(".mvn/maven.config")) {
             return text + MAVEN_OPTIONS;
         } else if (!file.matches("(.*/)?pom.*\\.xml")) {
@@ -40,7 +41,9 @@ record PekkoTwo(String bom) {
         text = withVersion(text, "pekko-http", "pekko2-http");
         text = withVersion(text, "pekko-management", "pekko2-management");
         text = text.replaceAll("<module>(" + String.join("|", LEFT_OUT) + ")</module>", "");
-        return file.startsWith("examples/") ? text : TEST_DEPENDENCY.matcher(text).replaceAll("");
+        return file.startsWith("examples/")
+                ? text
+                : TEST_DEPENDENCY.matcher(text).replaceAll("");
     }
 
     private String withVersion(String pom, String properties, String source) {

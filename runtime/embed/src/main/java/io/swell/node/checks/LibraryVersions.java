@@ -100,7 +100,8 @@ public record LibraryVersions(String toolkit, String toolkitVersion, String http
         if (isApache && (isBefore(toolkitVersion, PEKKO_LINE) || isFrom(toolkitVersion, PEKKO_LINE + 1))) {
             needs.add(otherLine());
         } else if (!isApache && isBefore(toolkitVersion, 2, 6, 21)) {
-            needs.add(toolkit + " 2.6.21 or newer, but has " + toolkitVersion + ": declare all of its modules in such a version");
+            needs.add(toolkit + " 2.6.21 or newer, but has " + toolkitVersion
+                    + ": declare all of its modules in such a version");
         }
         if (http.equals(MISSING)) {
             needs.add(toolkit + " HTTP: declare akka-http-core");
@@ -124,8 +125,8 @@ public record LibraryVersions(String toolkit, String toolkitVersion, String http
     private String otherLine() {
         String cure = isFrom(toolkitVersion, 3)
                 ? "declare all of its modules in such a version"
-                : "take io.swell:" + artifact(isFrom(toolkitVersion, 2) ? 2 : 1) + " in place of " + artifact(PEKKO_LINE)
-                        + ", and the same for Swell's other artifacts";
+                : "take io.swell:" + artifact(isFrom(toolkitVersion, 2) ? 2 : 1) + " in place of "
+                        + artifact(PEKKO_LINE) + ", and the same for Swell's other artifacts";
         return toolkit + " " + PEKKO_LINE + ".x in this build, but has " + toolkitVersion + ": " + cure;
     }
 

@@ -14,10 +14,10 @@ record ManagementStreams(Materializer materializer) implements Extension {
         @SuppressWarnings("deprecation") // the only kind of materializer whose futures can have another dispatcher
         public ManagementStreams createExtension(ActorSystem<?> system) {
             akka.actor.ActorSystem classic = system.classicSystem();
-            return new ManagementStreams(akka.stream.ActorMaterializer.create(
-                    akka.stream.ActorMaterializerSettings.create(classic).withDispatcher(DefaultThreads.DISPATCHER),
-                    classic,
-                    "swell-management"));
+            return new ManagementStreams(akka.stream.ActorMaterializer.apply(
+                    akka.stream.ActorMaterializerSettings.apply(classic).withDispatcher(DefaultThreads.DISPATCHER),
+                    "swell-management",
+                    classic));
         }
     };
 

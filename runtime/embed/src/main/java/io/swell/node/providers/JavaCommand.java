@@ -40,7 +40,8 @@ record JavaCommand(List<String> options, List<String> classPath) {
      * @param further options, which override the others
      */
     static JavaCommand likeThisOne(ClassLoader loader, List<String> further) {
-        List<String> own = new ArrayList<>(inherited(ManagementFactory.getRuntimeMXBean().getInputArguments()));
+        List<String> own =
+                new ArrayList<>(inherited(ManagementFactory.getRuntimeMXBean().getInputArguments()));
         if (LibraryVersions.hasInternalUnsafe() && !own.contains(LibraryVersions.OPENS_UNSAFE)) {
             own.add(LibraryVersions.OPENS_UNSAFE); // a manifest opens it only for java -jar
         }

@@ -1,6 +1,5 @@
 package io.swell.node.remoting;
 
-import io.swell.node.checks.LibraryVersions;
 import akka.actor.ActorSystem;
 import akka.actor.LightArrayRevolverScheduler;
 import akka.event.BusLogging;
@@ -11,6 +10,7 @@ import com.typesafe.config.Config;
 import io.swell.node.LonePorts;
 import io.swell.node.NodeMain;
 import io.swell.node.PodAccess;
+import io.swell.node.checks.LibraryVersions;
 import java.lang.reflect.Field;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;

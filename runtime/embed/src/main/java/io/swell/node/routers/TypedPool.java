@@ -67,8 +67,9 @@ public final class TypedPool<M> extends PoolRouter<M> {
     }
 
     @Override
-    public PoolRouter<M> withBroadcastPredicate(Predicate<M> other) {
-        return new TypedPool<>(deployment, size, actor, orderKey, actorProps, other);
+    @SuppressWarnings({"rawtypes", "unchecked"}) // only Pekko 2 has a wildcard here
+    public PoolRouter<M> withBroadcastPredicate(Predicate other) {
+        return new TypedPool<>(deployment, size, actor, orderKey, actorProps, (Predicate<M>) other);
     }
 
     /** Any actor may get any message, which includes the next free one. */
@@ -83,9 +84,10 @@ public final class TypedPool<M> extends PoolRouter<M> {
     }
 
     @Override
-    public PoolRouter<M> withConsistentHashingRouting(int virtualNodesFactor, Function<M, String> key) {
+    @SuppressWarnings({"rawtypes", "unchecked"}) // only Pekko 2 has a wildcard here
+    public PoolRouter<M> withConsistentHashingRouting(int virtualNodesFactor, Function key) {
         ReplacedPools.logStaying(deployment.name(), "it routes by consistent hashing");
-        return akkas().withConsistentHashingRouting(virtualNodesFactor, key);
+        return akkas().withConsistentHashingRouting(virtualNodesFactor, (Function<M, String>) key);
     }
 
     /** Akka keeps the order of a key by keeping it on one actor. */

@@ -34,7 +34,8 @@ class LibraryVersionsTest {
                 .contains("Jackson 2.13 or newer, but has 2.11.4", "Scala 2.13 or 3, but has 2.12.20");
         assertThat(problem(false, "2.6.21", "10.1.15", "2.23.1", "2.13.8")).isPresent();
         assertThat(problem(true, "2.0.0-M4", "1.4.2", "2.23.1", "2.13.18").orElseThrow())
-                .startsWith("Swell needs Pekko 1.x in this build, but has 2.0.0-M4: take io.swell:swell-pekko2 in place");
+                .startsWith(
+                        "Swell needs Pekko 1.x in this build, but has 2.0.0-M4: take io.swell:swell-pekko2 in place");
     }
 
     @Test
