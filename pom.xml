@@ -72,11 +72,11 @@
     <cron-utils.version>9.2.1</cron-utils.version>
     <postgresql.version>42.7.15</postgresql.version>
     <hikari.version>7.1.0</hikari.version>
-    <jedis.version>6.2.0</jedis.version>
+    <jedis.version>8.0.2</jedis.version>
     <kafka.version>4.4.0</kafka.version>
     <grpc.version>1.86.0</grpc.version>
     <grpc-interop.version>1.79.0</grpc-interop.version>
-    <reactor.version>3.7.19</reactor.version>
+    <reactor.version>3.9.1</reactor.version>
     <guava.version>33.8.0-jre</guava.version>
     <protobuf.version>4.37.1</protobuf.version>
     <avro.version>1.12.2</avro.version>
@@ -87,9 +87,15 @@
     <nullaway.version>0.14.4</nullaway.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
+    <!-- Version 3 reads only the trees of Jackson 3. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <archunit.version>1.5.1</archunit.version>
-    <spring-rabbit.version>3.2.12</spring-rabbit.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring.version>7.1.1</spring.version>
+    <spring-rabbit.version>4.2.1</spring-rabbit.version>
+    <tomcat.version>11.0.30</tomcat.version>
+    <!-- Swell's BOMs leave Netty to the application. swell-http also runs with 4.1, which .ci/links checks. -->
+    <netty.version>4.2.22.Final</netty.version>
     <palantir.version>2.103.0</palantir.version>
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>

@@ -28,16 +28,16 @@ jobs:
       image: node:26-bookworm
       options: --init --privileged
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # .ci/old-examples takes the examples of the last release from the history
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
       - uses: mamba-org/setup-micromamba@v3
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: /root/.m2/repository
           key: maven-${{ hashFiles('**/pom.xml') }}

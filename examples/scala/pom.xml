@@ -8,7 +8,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <scala.version>3.3.7</scala.version>
+    <scala.version>3.3.9</scala.version>
     <pekko.version>1.2.1</pekko.version>
   </properties>
 
@@ -75,7 +75,7 @@
       <plugin>
         <groupId>net.alchim31.maven</groupId>
         <artifactId>scala-maven-plugin</artifactId>
-        <version>4.10.2</version>
+        <version>4.10.3</version>
         <executions>
           <execution><goals><goal>compile</goal></goals></execution>
         </executions>

@@ -25,6 +25,7 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
+      <version>${netty.version}</version>
     </dependency>
     <dependency>
       <groupId>io.swell</groupId>
@@ -68,7 +69,7 @@
     <dependency>
       <groupId>org.hibernate.validator</groupId>
       <artifactId>hibernate-validator</artifactId>
-      <version>8.0.6.Final</version>
+      <version>9.2.0.Final</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -48,9 +48,9 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <executions>
-              <!-- The version that Spring Boot 4.2 chooses. -->
+              <!-- The oldest that Swell supports, which Spring Boot 3.5 chooses. -->
               <execution>
-                <id>jedis-8</id>
+                <id>jedis-6</id>
                 <goals>
                   <goal>test</goal>
                 </goals>
@@ -63,7 +63,7 @@
                     <additionalClasspathDependency>
                       <groupId>redis.clients</groupId>
                       <artifactId>jedis</artifactId>
-                      <version>8.0.2</version>
+                      <version>6.2.0</version>
                     </additionalClasspathDependency>
                   </additionalClasspathDependencies>
                 </configuration>

@@ -21,7 +21,7 @@
       <!-- Arguments in JSON are validated if the application has it, with a provider. -->
       <groupId>jakarta.validation</groupId>
       <artifactId>jakarta.validation-api</artifactId>
-      <version>3.0.2</version>
+      <version>3.1.1</version>
       <optional>true</optional>
     </dependency>
     <dependency>

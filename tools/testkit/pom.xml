@@ -37,7 +37,7 @@
       <!-- For the rows of JdbcTemplate. -->
       <groupId>org.springframework</groupId>
       <artifactId>spring-core</artifactId>
-      <version>6.2.19</version>
+      <version>${spring.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- The next four compile src/test/samples. -->

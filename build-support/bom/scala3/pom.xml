@@ -18,7 +18,6 @@
 
   <properties>
     <jackson.version>2.23.1</jackson.version>
-    <netty.version>4.1.142.Final</netty.version>
   </properties>
 
   <dependencyManagement>
@@ -154,13 +153,6 @@
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-bom</artifactId>
-        <version>${netty.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -1,9 +1,8 @@
 spring:
-  autoconfigure.exclude: org.springframework.boot.autoconfigure.r2dbc.R2dbcAutoConfiguration
+  autoconfigure.exclude: org.springframework.boot.r2dbc.autoconfigure.R2dbcAutoConfiguration
   jpa: { open-in-view: false, hibernate.ddl-auto: create }
   mvc.problemdetails.enabled: true
-  web.locale: en
-server.error.include-message: always
+  web: { locale: en, error.include-message: always }
 logging.level.io.swell.spring: info
 akka.cluster.failure-detector.acceptable-heartbeat-pause: 1h
 swell:

@@ -1,8 +1,9 @@
 spring:
   main.banner-mode: "off"
-  autoconfigure.exclude: org.springframework.boot.autoconfigure.r2dbc.R2dbcAutoConfiguration,org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration,org.springframework.boot.autoconfigure.security.servlet.SecurityAutoConfiguration,org.springframework.boot.actuate.autoconfigure.security.servlet.ManagementWebSecurityAutoConfiguration
+  autoconfigure.exclude: org.springframework.boot.r2dbc.autoconfigure.R2dbcAutoConfiguration,org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration,org.springframework.boot.security.autoconfigure.SecurityAutoConfiguration,org.springframework.boot.security.autoconfigure.web.servlet.ServletWebSecurityAutoConfiguration,org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration
 server: { address: 127.0.0.1, port: 0 }
 logging.level.root: warn
+management.health: { rabbit.enabled: false, jms.enabled: false }
 management.endpoint.health: { probes.enabled: true, show-details: always }
 akka:
   remote.artery.canonical.port: 0

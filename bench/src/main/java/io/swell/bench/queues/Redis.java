@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import redis.clients.jedis.JedisPooled;
 import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.params.XReadGroupParams;
 import redis.clients.jedis.resps.StreamEntry;
@@ -19,7 +19,7 @@ final class Redis implements QueueKind {
 
     private static final String GROUP = "workers";
     private static final int CONNECTIONS = 20;
-    private static final Map<String, JedisPooled> POOLS = new ConcurrentHashMap<>();
+    private static final Map<String, RedisClient> POOLS = new ConcurrentHashMap<>();
 
     @Override
     public String name() {
@@ -50,7 +50,7 @@ final class Redis implements QueueKind {
 
     /** Each thread reads an entry, runs it and acknowledges it. */
     private static Closeable loop(Queue queue, Task task) {
-        JedisPooled redis = pool(queue.address());
+        RedisClient redis = pool(queue.address());
         XReadGroupParams one = new XReadGroupParams().count(1).block(100);
         Map<String, StreamEntryID> unread = Map.of(queue.name(), StreamEntryID.XREADGROUP_UNDELIVERED_ENTRY);
         return Loops.start(queue.slots(), thread -> {
@@ -67,9 +67,9 @@ final class Redis implements QueueKind {
         return Long.parseLong(entry.getFields().getOrDefault("job", ""));
     }
 
-    private static JedisPooled pool(String address) {
+    private static RedisClient pool(String address) {
         return POOLS.computeIfAbsent(address, url -> {
-            JedisPooled pool = new JedisPooled(url);
+            RedisClient pool = RedisClient.create(url);
             pool.getPool().setMaxTotal(CONNECTIONS);
             pool.getPool().setMaxIdle(CONNECTIONS);
             return pool;

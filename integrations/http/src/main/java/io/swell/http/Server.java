@@ -83,6 +83,7 @@ final class Server implements HttpEndpoint {
                 node.settings().handle().requestTimeout(),
                 system.executionContext());
         Optional<Certificate> certificate = settings.tls().map(Certificate::new);
+        @SuppressWarnings("deprecation") // Netty 4.1 lacks its successor
         EventLoopGroup threads =
                 new NioEventLoopGroup(THREADS, new DefaultThreadFactory(system.name() + "-swell-http", true));
         threads.terminationFuture().addListener(ended -> log.ifPresent(AccessLogFile::close));

@@ -2,14 +2,14 @@ package io.swell.redis;
 
 import io.swell.Swell;
 import io.swell.worker.QueueWorker;
-import redis.clients.jedis.JedisPooled;
+import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.resps.StreamEntry;
 
 /** The program of docs/workers/queues.md#a-worker-on-redis. */
 public class MailWorker {
 
     public static void main(String[] args) {
-        JedisPooled redis = new JedisPooled(args[0]);
+        RedisClient redis = RedisClient.create(args[0]);
 
         Swell.node()
                 .worker("mail", replica -> QueueWorker.of(new RedisQueue(redis, "mails", "senders"), MailWorker::send))

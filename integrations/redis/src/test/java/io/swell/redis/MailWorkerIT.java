@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.JedisPooled;
+import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.StreamEntryID;
 
 @EnabledIf(value = "io.swell.testsupport.RedisServer#isInstalled", disabledReason = "redis-server is not installed")
@@ -21,7 +21,7 @@ class MailWorkerIT {
         RedisServer server = new RedisServer();
         String url = "redis://127.0.0.1:" + server.port();
 
-        try (JedisPooled redis = new JedisPooled(url);
+        try (RedisClient redis = RedisClient.create(url);
                 ForkedJvm worker = page.start(folder, "mail", MailWorker.class, url)) {
             redis.xadd("mails", StreamEntryID.NEW_ENTRY, Map.of("to", "info@example.com"));
 

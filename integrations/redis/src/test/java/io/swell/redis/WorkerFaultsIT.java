@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
-import redis.clients.jedis.JedisPooled;
+import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.StreamEntryID;
 
 /** Workers in JVMs of their own are frozen and killed while they run a job. */
@@ -28,7 +28,7 @@ class WorkerFaultsIT {
     static final class Node {
 
         public static void main(String[] args) {
-            JedisPooled redis = new JedisPooled(args[0]);
+            RedisClient redis = RedisClient.create(args[0]);
             Swell.node(ConfigFactory.parseString("""
                             akka.remote.artery.canonical.port = 0
                             swell { cluster.state-folder = null, management.enabled = false }
@@ -56,7 +56,7 @@ class WorkerFaultsIT {
     void theJobOfAFrozenOrKilledNodeRunsOnAnother() throws Exception {
         RedisServer server = new RedisServer();
         String url = "redis://127.0.0.1:" + server.port();
-        try (JedisPooled redis = new JedisPooled(url);
+        try (RedisClient redis = RedisClient.create(url);
                 ForkedJvm first = ForkedJvm.of(Node.class, url, "first").start("first")) {
             add(redis, "frozen", "first");
             first.awaitLine("begun frozen", LONG);
@@ -84,7 +84,7 @@ class WorkerFaultsIT {
         }
     }
 
-    private static void add(JedisPooled redis, String name, String hangsOn) {
+    private static void add(RedisClient redis, String name, String hangsOn) {
         redis.xadd("jobs", StreamEntryID.NEW_ENTRY, Map.of("name", name, "hangs-on", hangsOn));
     }
 }

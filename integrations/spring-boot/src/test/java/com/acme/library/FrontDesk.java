@@ -20,6 +20,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.security.core.Authentication;
+import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.validation.BindException;
 import org.springframework.validation.MapBindingResult;
@@ -75,7 +76,12 @@ class FrontDesk implements Desk {
                 MDC.get("traceId"),
                 MDC.get("tenant"),
                 LocaleContextHolder.getLocale().getLanguage(),
-                user == null ? "nobody" : user.getName() + user.getAuthorities() + " " + user.getCredentials());
+                user == null
+                        ? "nobody"
+                        : user.getName()
+                                + AuthorityUtils.authorityListToSet(user.getAuthorities()).stream()
+                                        .sorted()
+                                        .toList() + " " + user.getCredentials());
     }
 
     @Override

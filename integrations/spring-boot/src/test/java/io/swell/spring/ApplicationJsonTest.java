@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.autoconfigure.jackson.JacksonAutoConfiguration;
-import org.springframework.boot.autoconfigure.validation.ValidationAutoConfiguration;
+import org.springframework.boot.jackson2.autoconfigure.Jackson2AutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.validation.autoconfigure.ValidationAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
@@ -85,7 +85,8 @@ class ApplicationJsonTest {
         }
     }
 
-    @ImportAutoConfiguration({JacksonAutoConfiguration.class, ValidationAutoConfiguration.class})
+    @ImportAutoConfiguration({Jackson2AutoConfiguration.class, ValidationAutoConfiguration.class})
+    @SuppressWarnings("removal") // applications may still choose it
     static class WithJackson2 {
         @Bean
         Module cents() {
@@ -130,8 +131,8 @@ class ApplicationJsonTest {
                         "sold=lamp", "swell.deployments.offers.http=true", "swell.spring.use-application-jackson=true")
                 .run(
                         "--swell.http.enabled=true",
-                        "--spring.jackson.property-naming-strategy=SNAKE_CASE",
-                        "--spring.jackson.default-property-inclusion=non_null");
+                        "--spring.jackson2.property-naming-strategy=SNAKE_CASE",
+                        "--spring.jackson2.default-property-inclusion=non_null");
     }
 
     private static HttpResponse<String> make(ConfigurableApplicationContext context, String json) throws Exception {

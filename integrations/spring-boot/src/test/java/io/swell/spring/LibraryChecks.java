@@ -34,12 +34,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.data.core.PropertyReferenceException;
 import org.springframework.data.domain.Page;
 import org.springframework.data.domain.PageRequest;
 import org.springframework.data.domain.Pageable;
 import org.springframework.data.domain.Slice;
 import org.springframework.data.domain.Sort;
-import org.springframework.data.mapping.PropertyReferenceException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.context.SecurityContextHolder;
@@ -219,7 +219,7 @@ abstract class LibraryChecks {
 
         String trace = seen.get(0).substring(0, seen.get(0).indexOf(' '));
         assertThat(trace).matches("[0-9a-f]{32}");
-        assertThat(seen).hasSize(3).containsOnly(trace + " acme fi ann[ROLE_CLERK] null");
+        assertThat(seen).hasSize(3).containsOnly(trace + " acme fi ann[FACTOR_PASSWORD, ROLE_CLERK] null");
         assertThat(output.getOut().lines()).anyMatch(line -> line.contains(trace) && line.contains("at the door"));
         assertMethodLogged(output, trace, "at the desk");
         assertThat(desk().context()).as("nothing stays on a replica's thread").matches("\\w+ null \\w+ nobody");

@@ -12,6 +12,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestPropertySource;
+import org.springframework.test.context.junit.jupiter.SpringExtensionConfig;
 
 /** The profile has the ports and seed nodes of production. */
 @DirtiesContext
@@ -19,6 +20,8 @@ import org.springframework.test.context.TestPropertySource;
         classes = {StartTest.Hello.class, Applications.OnlySwell.class},
         webEnvironment = WebEnvironment.NONE,
         properties = "spring.profiles.active=production")
+@SpringExtensionConfig(
+        useTestClassScopedExtensionContext = true) // or the outer class would get the inner one's context
 class TestContextsTest {
 
     private final Swell first;

@@ -49,7 +49,7 @@ class WebApplicationIT {
             URI server = Applications.webServer(context);
             assertThat(Applications.get(server, "/actuator/health").join().body())
                     .contains(
-                            "\"swell\":{\"status\":\"OUT_OF_SERVICE\",\"details\":{\"reason\":\"this node is in no cluster");
+                            "\"swell\":{\"details\":{\"reason\":\"this node is in no cluster yet; it looks for its seed nodes\"},\"status\":\"OUT_OF_SERVICE\"");
             assertThat(status(server, "/actuator/health/readiness")).isEqualTo(503);
             assertThat(status(server, "/actuator/health/liveness")).isEqualTo(200);
 

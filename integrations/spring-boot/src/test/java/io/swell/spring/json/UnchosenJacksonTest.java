@@ -8,6 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.context.event.ApplicationPreparedEvent;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.context.support.GenericApplicationContext;
@@ -15,6 +16,7 @@ import org.springframework.http.converter.json.GsonHttpMessageConverter;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestTemplate;
 
+@SuppressWarnings("removal") // applications still have RestTemplates
 class UnchosenJacksonTest {
 
     /** The class path of an application with Gson, to which only Swell has brought Jackson. */
@@ -45,9 +47,10 @@ class UnchosenJacksonTest {
     private static @Nullable String mapperOf(Class<?> application) {
         try (GenericApplicationContext context = new GenericApplicationContext()) {
             context.setClassLoader(new WithoutJackson());
+            SpringApplication withoutServer = new SpringApplication(application);
+            withoutServer.setWebApplicationType(WebApplicationType.NONE);
             new UnchosenJackson()
-                    .onApplicationEvent(
-                            new ApplicationPreparedEvent(new SpringApplication(application), new String[0], context));
+                    .onApplicationEvent(new ApplicationPreparedEvent(withoutServer, new String[0], context));
             return context.getEnvironment().getProperty("spring.http.converters.preferred-json-mapper");
         }
     }

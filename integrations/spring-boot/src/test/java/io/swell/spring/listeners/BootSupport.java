@@ -10,11 +10,11 @@ final class BootSupport implements DeferredImportSelector {
 
     @Override
     public String[] selectImports(AnnotationMetadata application) {
-        String name = application.getClassName().contains("Kafka")
-                ? "kafka.%sKafkaAutoConfiguration"
-                : "amqp.%sRabbitAutoConfiguration";
-        return Stream.of("autoconfigure." + name.formatted(""), name.formatted("autoconfigure."))
-                .map(rest -> "org.springframework.boot." + rest)
+        Stream<String> names = application.getClassName().contains("Kafka")
+                ? Stream.of("autoconfigure.kafka.KafkaAutoConfiguration", "kafka.autoconfigure.KafkaAutoConfiguration")
+                : Stream.of(
+                        "autoconfigure.amqp.RabbitAutoConfiguration", "rabbitmq.autoconfigure.RabbitAutoConfiguration");
+        return names.map(rest -> "org.springframework.boot." + rest)
                 .filter(type -> ClassUtils.isPresent(type, null))
                 .toArray(String[]::new);
     }

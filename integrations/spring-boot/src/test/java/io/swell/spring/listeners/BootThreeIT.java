@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the main tests for RabbitMQ with Spring Boot 4, or all of them with Maven's profile {@code release}.
+ * Runs the main tests for RabbitMQ with Spring Boot 3.5, or all of them with Maven's profile {@code release}.
  * {@code -Dbrokers=Rabbit,Sqs,Kafka} runs those of the others too.
  */
-final class BootFourIT {
+final class BootThreeIT {
 
     private static final String REPLACED =
             ".*/org/(springframework|junit|apache/kafka|hibernate)/.*|.*/(io/awspring|software/amazon|jakarta/validation)/.*";
@@ -25,10 +25,10 @@ final class BootFourIT {
             : ".*#(scalesFromZero|aDownscaleWaits|aNodeThatStops|aFailingMessage|aDirectContainer).*";
 
     @Test
-    void listenersScaleWithSpringBootFour() throws IOException {
+    void listenersScaleWithSpringBootThree() throws IOException {
         RabbitServer.assumeInstalled();
         String classPath = Stream.concat(
-                        Stream.of(TestBroker.classPath("boot4")),
+                        Stream.of(TestBroker.classPath("boot3")),
                         Stream.of(ForkedJvmCommand.testsClassPath().split(File.pathSeparator))
                                 .filter(entry -> !entry.matches(REPLACED)))
                 .collect(Collectors.joining(File.pathSeparator));

@@ -146,7 +146,7 @@ abstract class WebServerChecks {
         answer.complete("tea");
         lastEvent.complete("last");
         assertThat(request.join().body()).isEqualTo("tea");
-        assertThat(events).contains("data:first", "data:last");
+        assertThat(events).map(line -> line.replace(" ", "")).contains("data:first", "data:last");
         socket.abort();
     }
 
