@@ -22,6 +22,9 @@ record PekkoTwo(String bom) {
     private static final Pattern TEST_DEPENDENCY =
             Pattern.compile("(?s)<dependency>(?:(?!</dependency>).)*?<scope>test</scope>.*?</dependency>");
 
+    /** Pekko 2 binds a class of its own to that serializer, and warns if it is replaced. Without CBOR, Swell still replaces it. */
+    private static final Pattern OWN_CBOR = Pattern.compile(".*serializers\\.jackson-cbor = .*\n");
+
     /** The build compiles against the last HTTP whose parts are all to be had. Applications get that of the BOM. */
     private static final String MAVEN_OPTIONS = "-Dmaven.test.skip\n-Dpekko-http.version=2.0.0\n";
 
@@ -34,6 +37,8 @@ record PekkoTwo(String bom) {
                 content.replaceAll("swell-pekko(?!2)", "swell-pekko2").replace("PEKKO_LINE = 1;", "PEKKO_LINE = 2;");
         if (file.equals(".mvn/maven.config")) {
             return text + MAVEN_OPTIONS;
+        } else if (file.endsWith(".conf")) {
+            return OWN_CBOR.matcher(text).replaceAll("");
         } else if (!file.matches("(.*/)?pom.*\\.xml")) {
             return text;
         }

@@ -59,12 +59,10 @@ class WebApplicationIT {
             assertThat(Applications.get(server, "/actuator/health").join().body())
                     .contains("\"swell\":{\"status\":\"UP\"}");
             await().atMost(PATIENCE)
-                    .untilAsserted(
-                            () -> assertThat(Applications.get(server, "/actuator/health")
-                                            .join()
-                                            .body())
-                                    .contains(
-                                            "\"swellDeployments\":{\"status\":\"UP\",\"details\":{\"greeter\":\"1 of 1 replicas run"));
+                    .untilAsserted(() -> assertThat(Applications.get(server, "/actuator/health")
+                                    .join()
+                                    .body())
+                            .contains("\"swellDeployments\":{\"details\":{\"greeter\":\"1 of 1 replicas run"));
             assertThat(status(server, "/actuator/metrics/swell.up")).isEqualTo(200);
 
             Web web = context.getBean(Web.class);

@@ -58,7 +58,7 @@ public final class JacksonParts {
                 .toList();
         Config adapted = config.withValue(MODULES, ConfigValueFactory.fromIterable(modules));
         for (var serializer : config.getObject(SERIALIZERS).unwrapped().entrySet()) {
-            if (AKKAS_SERIALIZER.equals(serializer.getValue())) {
+            if (AKKAS_SERIALIZER.equals(serializer.getValue()) && !isPresent(CBOR)) {
                 adapted = adapted.withValue(
                         SERIALIZERS + "." + ConfigUtil.joinPath(serializer.getKey()),
                         ConfigValueFactory.fromAnyRef(CborSerializer.class.getName()));

@@ -10,6 +10,7 @@ import akka.http.javadsl.ServerBinding;
 import akka.http.javadsl.settings.ServerSettings;
 import akka.stream.javadsl.Flow;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
 import io.swell.node.management.access.LocalToken;
 import io.swell.node.management.access.LocalTokenFiles;
 import io.swell.node.management.access.TokenFile;
@@ -192,6 +193,8 @@ public final class ManagementEndpoint {
                         LONGEST_URI,
                         "akka.http.server.parsing.max-content-length",
                         RequestBody.MOST_BYTES))
+                // A flow serves only HTTP/1.1, and Pekko 2 would warn of that.
+                .withValue("akka.http.server.enable-http2", ConfigValueFactory.fromAnyRef(false))
                 .withFallback(system.settings().config()));
     }
 
