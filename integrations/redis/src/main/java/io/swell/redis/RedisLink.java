@@ -99,6 +99,7 @@ final class RedisLink implements AutoCloseable {
         }
     }
 
+    @SuppressWarnings("deprecation") // the only way to wrap one connection that Jedis 6 has too
     private static UnifiedJedis connect(Pool<?> pool) {
         try {
             Connection connection = (Connection) pool.getFactory().makeObject().getObject();

@@ -46,6 +46,7 @@ import redis.clients.jedis.util.PrefixedKeyArgumentPreProcessor;
 
 @Timeout(120)
 @EnabledIf(value = "io.swell.testsupport.RedisServer#isInstalled", disabledReason = "redis-server is not installed")
+@SuppressWarnings("deprecation") // it also runs with Jedis 6
 class RedisQueueTest {
 
     private static final Duration LEASE = Duration.ofHours(1);

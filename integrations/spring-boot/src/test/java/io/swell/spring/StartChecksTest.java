@@ -1,6 +1,7 @@
 package io.swell.spring;
 
 import static io.swell.spring.Applications.PATIENCE;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -112,8 +113,8 @@ class StartChecksTest {
     }
 
     private static Health health(ConfigurableApplicationContext context, String component) {
-        return context.getBean(component + "HealthIndicator", HealthIndicator.class)
-                .health();
+        return requireNonNull(context.getBean(component + "HealthIndicator", HealthIndicator.class)
+                .health());
     }
 
     @Test

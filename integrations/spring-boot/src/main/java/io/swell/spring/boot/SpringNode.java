@@ -377,7 +377,8 @@ final class SpringNode
         return PHASE;
     }
 
-    /** Overrides a method of Spring 7, whose tests would stop the node while they use another context. */
+    /** The tests of Spring 7 would stop the node while they use another context. */
+    @Override
     public boolean isPauseable() {
         return false;
     }

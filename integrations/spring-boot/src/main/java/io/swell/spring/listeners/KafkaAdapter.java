@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -298,7 +299,7 @@ final class KafkaAdapter implements BrokerAdapter {
         if (isManual()) {
             properties.setConsumerRebalanceListener(late);
         }
-        properties.setMessageListener(counting(properties.getMessageListener(), replica, late));
+        properties.setMessageListener(counting(Objects.requireNonNull(properties.getMessageListener()), replica, late));
         container.setApplicationEventPublisher(event -> {
             if (event instanceof ConsumerStartedEvent) {
                 replica.recovered();

@@ -2,6 +2,7 @@ package io.swell.spring.listeners;
 
 import static io.swell.spring.listeners.ListenerNode.SCALING;
 import static io.swell.spring.listeners.TestBroker.await;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.acme.invoices.Invoices;
@@ -117,9 +118,10 @@ final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
             assertThat(due).isEmpty();
             assertThat(node.ended).doesNotHaveDuplicates().hasSizeLessThan(sent.size());
             // The type of QueueInformation's count differs between Spring Boot 3 and 4.
-            await().until(() -> broker().admin().getQueueProperties(queue).get(RabbitAdmin.QUEUE_MESSAGE_COUNT)
-                            instanceof Number waiting
-                    && waiting.intValue() == sent.size() - node.ended.size());
+            await().until(() ->
+                    requireNonNull(broker().admin().getQueueProperties(queue)).get(RabbitAdmin.QUEUE_MESSAGE_COUNT)
+                                    instanceof Number waiting
+                            && waiting.intValue() == sent.size() - node.ended.size());
         }
     }
 
@@ -225,7 +227,7 @@ final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
         node.scale(1);
         node.awaitStatus(
                 status -> status.running() == 1 && status.oldestJobSeconds().isPresent());
-        await().until(() -> broker().admin().getQueueInfo(queue).getConsumerCount() == 2);
+        await().until(() -> requireNonNull(broker().admin().getQueueInfo(queue)).getConsumerCount() == 2);
         for (int i = 0; i < 10; i++) {
             int priority = i == 0 ? first : second;
             broker().admin().getRabbitTemplate().convertAndSend("", queue, "invoice", message -> {

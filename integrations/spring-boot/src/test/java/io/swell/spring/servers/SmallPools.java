@@ -20,7 +20,6 @@ import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguratio
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.r2dbc.autoconfigure.R2dbcAutoConfiguration;
-import org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory;
 import org.springframework.boot.reactor.netty.autoconfigure.NettyReactiveWebServerAutoConfiguration;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
@@ -29,7 +28,6 @@ import org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
-import org.springframework.http.client.ReactorResourceFactory;
 import org.springframework.http.client.reactive.ReactorClientHttpConnector;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -190,7 +188,7 @@ final class SmallPools {
         }
     }
 
-    @Import({Work.class, ReactivePages.class})
+    @Import({Work.class, ReactivePages.class, OwnNetty.class})
     @ImportAutoConfiguration({
         NettyReactiveWebServerAutoConfiguration.class,
         HttpHandlerAutoConfiguration.class,
@@ -198,20 +196,6 @@ final class SmallPools {
         R2dbcAutoConfiguration.class
     })
     static class Reactive {
-
-        /** Spring would prefer the Tomcat that these tests also have. */
-        @Bean
-        static NettyReactiveWebServerFactory netty() {
-            return new NettyReactiveWebServerFactory();
-        }
-
-        /** By default, the end of one application closes the event loops of all in this JVM. */
-        @Bean
-        static ReactorResourceFactory ownResources() {
-            ReactorResourceFactory resources = new ReactorResourceFactory();
-            resources.setUseGlobalResources(false);
-            return resources;
-        }
 
         @Bean(destroyMethod = "dispose")
         ConnectionProvider connections(Environment edits) {

@@ -1,6 +1,7 @@
 package io.swell.spring.servers;
 
 import static io.swell.spring.servers.RunningShop.PATIENCE;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -81,7 +82,8 @@ class SpringMvcIT extends WebServerChecks {
 
         @EventListener
         void addChat(ServletWebServerInitializedEvent started) throws DeploymentException {
-            if (started.getApplicationContext().getServletContext().getAttribute(ServerContainer.class.getName())
+            if (requireNonNull(started.getApplicationContext().getServletContext())
+                            .getAttribute(ServerContainer.class.getName())
                     instanceof ServerContainer sockets) {
                 sockets.addEndpoint(Chat.class);
             }

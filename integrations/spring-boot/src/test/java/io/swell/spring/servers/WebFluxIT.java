@@ -27,7 +27,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory;
 import org.springframework.boot.reactor.netty.autoconfigure.NettyReactiveWebServerAutoConfiguration;
 import org.springframework.boot.webflux.autoconfigure.HttpHandlerAutoConfiguration;
 import org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration;
@@ -96,14 +95,8 @@ class WebFluxIT extends WebServerChecks {
         HttpHandlerAutoConfiguration.class,
         WebFluxAutoConfiguration.class
     })
-    @Import({Books.class, Relay.class})
+    @Import({Books.class, Relay.class, OwnNetty.class})
     static class Application implements WebFluxConfigurer {
-
-        /** Spring would prefer the Tomcat that these tests also have. */
-        @Bean
-        static NettyReactiveWebServerFactory netty() {
-            return new NettyReactiveWebServerFactory();
-        }
 
         @Override
         public WebSocketService getWebSocketService() {
