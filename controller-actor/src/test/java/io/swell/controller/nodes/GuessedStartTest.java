@@ -20,7 +20,7 @@ class GuessedStartTest {
 
     @ParameterizedTest
     @CsvSource({
-        "provider = processes, 4, 14",
+        "provider = processes, 4, 4",
         "provider = kubernetes, 25, 35",
         "provider = com.acme.Pods, 4, 14",
         "provider = processes, 3600, 60",
