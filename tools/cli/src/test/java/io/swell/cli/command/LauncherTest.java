@@ -184,6 +184,21 @@ class LauncherTest {
     }
 
     @Test
+    void aNodeGetsThePreparedCacheUnlessJavaWouldRefuseItOrAJarHasCome() throws Exception {
+        Files.delete(root.resolve("pom.xml"));
+        Path options = root.resolve("lib/start/options");
+        write(options, "", "rw-r--r--");
+
+        assertThat(swell("node").out()).contains("\n@" + options + "\n").doesNotContain("-cp");
+        assertThat(end(start(Map.of("JAVA_TOOL_OPTIONS", "-javaagent:a.jar"), "node"))
+                        .out())
+                .doesNotContain("@");
+
+        Files.setLastModifiedTime(options, FileTime.fromMillis(0));
+        assertThat(swell("node").out()).doesNotContain("@");
+    }
+
+    @Test
     void aSimulationGetsTheOptimizingCompiler() throws Exception {
         assertThat(swell("simulate").out()).startsWith("-XX:+UseSerialGC\n" + ALLOW_UNSAFE + "\n-cp\n");
     }
