@@ -17,7 +17,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import io.swell.controller.ControllerSingleton;
 import io.swell.node.checks.ScalaBuilds;
-import io.swell.node.checks.Toolkit;
+import io.swell.node.libraries.Toolkit;
 import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.config.ConfigProblem;

@@ -2,7 +2,7 @@ package io.swell.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
-import io.swell.node.checks.LibraryVersions;
+import io.swell.node.libraries.LibraryVersions;
 import io.swell.node.remoting.ClusterPort;
 import io.swell.node.remoting.PortClaim;
 import io.swell.shared.annotation.InternalApi;

@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.event.Logging;
 import io.swell.node.Joining;
+import io.swell.node.libraries.Toolkit;
 import io.swell.shared.threads.DefaultThreads;
 import java.util.HashSet;
 import java.util.Set;

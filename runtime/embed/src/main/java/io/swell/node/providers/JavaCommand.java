@@ -1,6 +1,6 @@
 package io.swell.node.providers;
 
-import io.swell.node.checks.LibraryVersions;
+import io.swell.node.libraries.LibraryVersions;
 import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.net.URISyntaxException;

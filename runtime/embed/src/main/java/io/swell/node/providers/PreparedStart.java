@@ -1,6 +1,5 @@
 package io.swell.node.providers;
 
-import io.swell.shared.annotation.InternalApi;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +15,6 @@ import java.util.Properties;
  * jar, since Java demands the jars in one order, and a wildcard has another on each file system. Its file {@code jars} has their
  * checksums, since Java would run the old code of a replaced jar.
  */
-@InternalApi
 public final class PreparedStart {
 
     /** The system property with the path of the checksums. */

@@ -10,7 +10,7 @@ import com.typesafe.config.Config;
 import io.swell.node.LonePorts;
 import io.swell.node.NodeMain;
 import io.swell.node.PodAccess;
-import io.swell.node.checks.LibraryVersions;
+import io.swell.node.libraries.LibraryVersions;
 import java.lang.reflect.Field;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;

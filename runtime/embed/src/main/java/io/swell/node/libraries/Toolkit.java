@@ -1,4 +1,4 @@
-package io.swell.node.checks;
+package io.swell.node.libraries;
 
 import com.typesafe.config.Config;
 import io.swell.shared.config.ConfigProblem;
@@ -10,15 +10,15 @@ import java.util.Locale;
 /** Detects a mix-up of Akka and Pekko: jars and settings that belong to the other of the two. */
 public final class Toolkit {
 
-    static final String OWN = "Akka";
+    public static final String OWN = "Akka";
 
     // The build for Pekko changes the line above, but no line that names both.
-    static final String OTHER = OWN.equals("Pekko") ? "Akka" : "Pekko";
+    public static final String OTHER = OWN.equals("Pekko") ? "Akka" : "Pekko";
 
     /** Begins the other's settings and addresses. */
-    static final String OTHER_PREFIX = OTHER.toLowerCase(Locale.ROOT);
+    public static final String OTHER_PREFIX = OTHER.toLowerCase(Locale.ROOT);
 
-    static final String NO_MIX =
+    public static final String NO_MIX =
             "nodes with Akka and with Pekko cannot form one cluster (docs/start/project.md#swell-for-pekko)";
     private static final String SEEDS = "akka.cluster.seed-nodes";
 

@@ -1,4 +1,4 @@
-package io.swell.node.checks;
+package io.swell.node.libraries;
 
 import com.fasterxml.jackson.databind.cfg.PackageVersion;
 import com.typesafe.config.Config;

@@ -1,4 +1,4 @@
-package io.swell.node.checks;
+package io.swell.node.libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
