@@ -45,6 +45,9 @@ public final class HostFixture implements AutoCloseable {
     public static final ProcessId PROCESS = new ProcessId("127.0.0.1:2551", 7);
     public static final Term TERM = new Term(3, 1);
 
+    /** The host repeats a report for each second that a test lets pass, if it is quick enough. */
+    private static final int MOST_REPORTS = 1_000;
+
     public final ActorTestKit kit = TestSystems.withManualTime();
     public final ManualTime time = ManualTime.get(kit.system());
     final TestProbe<ControllerCommand> controller = kit.createTestProbe(ControllerCommand.class);
@@ -122,7 +125,7 @@ public final class HostFixture implements AutoCloseable {
     /** Waits for the report after which all the host's replicas are in these phases. */
     public HostReport awaitPhases(Map<ReplicaId, ReplicaPhase> phases) {
         HostReport report = nextReport();
-        for (int tries = 0; tries < 20 && !phases().equals(phases); tries++) {
+        for (int tries = 0; tries < MOST_REPORTS && !phases().equals(phases); tries++) {
             report = nextReport();
         }
         assertThat(phases()).isEqualTo(phases);
