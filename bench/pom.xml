@@ -15,6 +15,7 @@
     <maven.source.skip>true</maven.source.skip>
     <db-scheduler.version>16.12.0</db-scheduler.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <pekko-bom.version>${pekko-discovery-tests.version}</pekko-bom.version>
   </properties>
   <dependencyManagement>
     <dependencies>

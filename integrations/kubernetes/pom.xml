@@ -12,6 +12,7 @@
   <description>What a node needs on Kubernetes: it finds the other pods, and adds and removes the pods of a Deployment.</description>
   <properties>
     <module.name>io.swell.kubernetes</module.name>
+    <pekko-bom.version>${pekko-discovery-tests.version}</pekko-bom.version>
   </properties>
   <dependencies>
     <dependency>

@@ -12,6 +12,7 @@
   <description>The starter, Kubernetes and the live page in one jar, with a Jackson that no other library finds. Only for web and gRPC servers.</description>
   <properties>
     <module.name>io.swell.spring.web</module.name>
+    <pekko-bom.version>${pekko-discovery-tests.version}</pekko-bom.version>
   </properties>
   <dependencies>
     <!-- In the jar. They are optional, so that an application does not get them a second time. -->

@@ -12,6 +12,7 @@
   <properties>
     <module.name>io.swell.node</module.name>
     <forkCount>2</forkCount>
+    <pekko-bom.version>${pekko-discovery-tests.version}</pekko-bom.version>
   </properties>
   <dependencies>
     <!-- The rest of the Jackson that Akka names, for programs with an actor system of their own or with JSON for Scala. -->

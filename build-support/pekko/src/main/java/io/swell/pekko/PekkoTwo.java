@@ -42,7 +42,7 @@ record PekkoTwo(String bom) {
         } else if (!file.matches("(.*/)?pom.*\\.xml")) {
             return text;
         }
-        text = withVersion(text, "pekko(?:-newest|-bom)?", "pekko2");
+        text = withVersion(text, "pekko(?:-newest|-bom|-discovery-tests)?", "pekko2");
         text = withVersion(text, "pekko-http", "pekko2-http");
         text = withVersion(text, "pekko-management", "pekko2-management");
         text = text.replaceAll("<module>(" + String.join("|", LEFT_OUT) + ")</module>", "");
