@@ -1,6 +1,6 @@
 name := "shop"
-scalaVersion := "3.3.9"
-crossScalaVersions := Seq("2.13.18", "3.3.9")
+scalaVersion := "3.3.7" // sbt also needs Scaladoc, which is not to be had in 3.3.9
+crossScalaVersions := Seq("2.13.18", "3.3.7")
 
 val swellVersion = "0.13.0-SNAPSHOT"
 val pekkoVersion = "1.1.3"
@@ -25,5 +25,5 @@ assembly / assemblyMergeStrategy := {
   case file => MergeStrategy.defaultMergeStrategy(file)
 }
 
-assembly / assemblyOutputPath := baseDirectory.value / "target" / s"shop_${scalaBinaryVersion.value}.jar"
+assembly / assemblyOutputPath := target.value / s"shop_${scalaBinaryVersion.value}.jar"
 run / fork := true
