@@ -39,7 +39,7 @@ public final class FreshTasks extends ExecutorServiceConfigurator {
             this.pool = pool;
         }
 
-        /** The pool wraps whatever is no {@code ForkJoinTask}. */
+        /** A mailbox is a {@code ForkJoinTask}, which the pool would queue as it is. For a plain {@code Runnable}, it makes a new task. */
         @Override
         @SuppressWarnings("UnnecessaryMethodReference")
         public void execute(Runnable task) {
